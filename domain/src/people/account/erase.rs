@@ -115,7 +115,7 @@ pub(crate) fn erase(
     }
     for restaurant_id in account.staff.keys() {
         drop_phone_of(city, &mut changes, &account, *restaurant_id)?;
-        crate::shop::standing::note_erased_staff(city, &mut changes, *restaurant_id)?;
+        crate::shop::standing::note_lost_staff(city, &mut changes, *restaurant_id, true)?;
         let mut team = Team::of(city, *restaurant_id)?;
         if team.members.remove(&account_id).is_some() {
             changes.write(Write::Team(Arc::new(team)));

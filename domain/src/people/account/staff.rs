@@ -75,6 +75,7 @@ pub(crate) fn grant_staff(
     }
     if role.is_none() {
         drop_phone_of(city, &mut changes, &account, restaurant_id)?;
+        crate::shop::standing::note_lost_staff(city, &mut changes, restaurant_id, false)?;
     }
     if account.agreed_staff().count().max(account.unasked.len()) > STAFF_OF {
         let rule = format!("nobody works at more than {STAFF_OF} restaurants");

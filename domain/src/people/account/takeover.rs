@@ -51,6 +51,7 @@ pub(super) fn clear_account(
             changes.event(Event::StaffGranted { restaurant_id, account_id });
         }
         people.push(account.id);
+        crate::shop::standing::note_lost_staff(city, changes, restaurant_id, false)?;
         end_programs(city, changes, Some(restaurant_id), &people)?;
     }
     dismissed.into_values().flatten().for_each(|it| changes.write(Write::Account(Arc::new(it))));

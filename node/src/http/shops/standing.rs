@@ -328,6 +328,9 @@ impl RequestContext {
             match fee.map_err(unread)? {
                 _ if wish == BookedWish::Keep => {}
                 None => why = Some("the courier has left with the goods".to_owned()),
+                Some(_) if is_wanted && is_changed_by_hand(&order) => {
+                    why = Some("it was changed by hand, so change it there too".to_owned());
+                }
                 Some(_) if is_wanted => {
                     next = Some((BookedOutcome::Changed, self.change(view, rule, date, &order)?));
                 }
@@ -442,4 +445,9 @@ impl RequestContext {
 /// Stands in for the guest of a request that is never proposed.
 fn no_guest() -> Guest {
     Guest { key: KeyName([0; 16]), name: Sealed::default(), contact: Sealed::default() }
+}
+
+/// Checks whether a person has corrected an order. The two hashes of a rule's own key are equal.
+fn is_changed_by_hand(order: &Order) -> bool {
+    order.corrections.requests.iter().any(|key| key.id != key.content)
 }

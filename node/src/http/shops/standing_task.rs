@@ -15,7 +15,7 @@ use domain::limits::GUEST_KEPT_MS;
 use domain::shop::{
     BookStanding, EndStanding, Guest, RequestCourier, ShopCommand, StandingDelivery,
 };
-use domain::time::{DAY_MS, Timestamp};
+use domain::time::Timestamp;
 use domain::{Actor, Rule};
 use node_process::pacer::Pacer;
 use std::time::Duration;
@@ -97,8 +97,7 @@ fn is_over(parts: &AppState, view: &CityView, rule: &StandingDelivery) -> ApiRes
     let now = node_process::time_check::TimeCheck::of(&parts.city).certain();
     let is_old = |at: Timestamp| now.is_some_and(|now| now.ms_since(at) > GUEST_KEPT_MS);
     // A shop that only changes its staff keeps its rules.
-    let erased_at = view.standing_list(shop.id)?.and_then(|it| it.staff_erased_at);
-    let is_erased = erased_at.is_some_and(|at| parts.clock.now().ms_since(at) < DAY_MS);
+    let is_erased = view.standing_list(shop.id)?.is_some_and(|it| it.staff_erased_at.is_some());
     Ok(shop.payee_id() != rule.payee_id
         || last_day.into_iter().chain(banned_at).any(is_old)
         || (is_erased && rule.by_kitchen && view.staff_of(shop.id, 1)?.is_empty()))

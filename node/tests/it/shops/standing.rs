@@ -63,6 +63,10 @@ fn edits_say_what_happens_to_tomorrow_and_a_failure_is_one_task_and_one_message(
         }
         let from = town.cook().get(&delivery).await.ok(200)["arrive_between"]["from"].take();
         assert_eq!(from, json!(api::wire::Time(day(1).at_minute(540, super::ZONE).unwrap())));
+        town.cook().patch(&delivery, json!({"note": "Back door"})).await.ok(200);
+        let kept = edit("", json!({"note": "Ring"})).await["booked"][0].take();
+        assert!(kept["outcome"] == "kept" && kept["why"].to_string().contains("by hand"), "{kept}");
+        assert!(town.cook().get(&delivery).await.text().contains("Back door"));
         edit("?booked=keep", json!({"skipped": [day(1)]})).await;
         let unrelated = edit("", json!({"skipped": [day(1), day(40)]})).await;
         assert!(unrelated["booked"].is_null() && unrelated["dates"][0]["state"] == "accepted");
@@ -177,6 +181,11 @@ fn deleted_rule_and_erased_shop_leave_no_recipient_readable() {
         let next = town.shop_posts(RULES, every_day(json!({}))).await.ok(201);
         let own = town.at_shop(&format!("deliveries/{}", id_of(&next["dates"][0])));
         let (staff, person) = (town.at_shop("staff"), &town.kitchen.staff.account_id);
+        // The erasure of one member does not turn the removal of another into the shop's end.
+        let other = town.city.somebody().await;
+        let hired = json!({"account_id": other.account_id, "role": "kitchen"});
+        town.desk().post(&staff, hired).await.ok(200);
+        town.city.by(1, &other).delete("/v1/me", json!({"password": PASSWORD})).await.ok(200);
         town.desk().post(&staff, json!({"account_id": person, "role": null})).await.ok(200);
         town.step(0).await;
         town.desk().post(&staff, json!({"account_id": person, "role": "manager"})).await.ok(200);

@@ -66,7 +66,7 @@ pub struct StandingList {
     pub rules: Vec<StandingId>,
     /// Failures that nobody has dismissed, oldest first.
     pub failures: Vec<FailedDate>,
-    /// Last time at which somebody who worked at the shop was erased.
+    /// Time at which the shop last lost a member of staff, if that was by an erasure.
     pub staff_erased_at: Option<Timestamp>,
 }
 
@@ -169,14 +169,16 @@ impl StandingList {
     }
 }
 
-/// Notes that a member of staff is erased. If nobody is left, the leader ends the shop's rules.
-pub(crate) fn note_erased_staff(
+/// Notes that a shop has lost staff. If an erasure leaves nobody, the leader ends the shop's rules.
+pub(crate) fn note_lost_staff(
     city: &impl View,
     changes: &mut Changes,
     restaurant_id: RestaurantId,
+    is_erasure: bool,
 ) -> Result<(), Unreadable> {
-    if let Some(list) = city.standing_list(restaurant_id)? {
-        let staff_erased_at = Some(changes.stamp().at);
+    let staff_erased_at = is_erasure.then_some(changes.stamp().at);
+    let list = city.standing_list(restaurant_id)?;
+    if let Some(list) = list.filter(|it| it.staff_erased_at != staff_erased_at) {
         StandingList { staff_erased_at, ..Arc::unwrap_or_clone(list) }.save(changes);
     }
     Ok(())
