@@ -48,7 +48,7 @@ const DELAYED: [&str; 7] =
     ["boleto", "customer_balance", "konbini", "multibanco", "oxxo", "sofort", "us_bank_account"];
 
 /// Type whose rules require a legal notice at the checkout, which the app does not show.
-const SWISH: &str = "swish";
+pub(super) const SWISH: &str = "swish";
 
 /// Returns the methods that operators have set up, also those that are off again.
 fn stored(view: &CityView) -> ApiResult<Vec<OfferedMethod>> {

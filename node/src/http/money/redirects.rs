@@ -37,7 +37,8 @@ pub(super) fn local_method(
 ) -> ApiResult<Method> {
     let method = super::offered_methods::all(&parts.reader.view(), &parts.facts.currency)?
         .into_iter()
-        .find(|it| it.kind == kind);
+        // The stored terms of an earlier release may still allow it.
+        .find(|it| it.kind == kind && kind != super::offered_methods::SWISH);
     let method =
         method.ok_or_else(|| wrong("type", "must be one of `payment.methods` in GET /v1/city"))?;
     if method.flow == MethodFlow::Card {

@@ -301,10 +301,7 @@ mod counterparts {
         let requests = city.dir().join("requests.jsonl");
         std::fs::write(&requests, stripe.shapes()).unwrap();
         let mut check = tokio::process::Command::new("node");
-        check
-            .args(["tests/money/stripe-types.ts"])
-            .args([packages, requests])
-            .current_dir(web);
+        check.args(["tests/money/stripe-types.ts"]).args([packages, requests]).current_dir(web);
         let ended = check.output().await.unwrap();
         assert!(ended.status.success(), "{}", String::from_utf8_lossy(&ended.stderr));
         city.end().await;

@@ -1,6 +1,6 @@
 //! Tests refunds for which Stripe lacks funds or which fail later, and methods with special rules.
 
-use super::local_methods::open;
+use super::local_methods::{local, open};
 use super::{Business, text};
 use crate::city::until;
 use crate::fake_stripe::{Bank, FakeStripe};
@@ -100,5 +100,28 @@ async fn method_that_captures_only_everything_refunds_the_rest_and_unfit_ones_ar
     business.correct(&id, "not_delivered", "platform").await;
     business.order_has(&id, "/state", "cancelled").await;
     assert_eq!((stripe.refunds(), business.balance("gateway").await), (vec![1_000, 1_499], 0));
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn swish_takes_no_order_although_an_earlier_release_has_switched_it_on() {
+    use domain::city::{SetTerms, TermsSection};
+    use domain::payment::{MethodFlow, OfferedMethod};
+    let stripe = FakeStripe::start().await;
+    let (city, business, casa) = open(&stripe).await;
+    let (kind, name, needs) = ("swish".to_owned(), "Swish".to_owned(), Default::default());
+    let swish = OfferedMethod { kind, name, flow: MethodFlow::AtOnce, needs, is_on: true };
+    let section = TermsSection::Methods(vec![swish]);
+    let wish = SetTerms { if_version: None, effective_from: None, section };
+    let account_id = city.founder().await.account_id.parse().unwrap();
+    let proposal = domain::Proposal {
+        actor: domain::Actor::Account { account_id, session_id: None, epoch: 0 },
+        request_id: "earlier".to_owned(),
+        command: domain::Command::SetTerms(Box::new(wish)),
+    };
+    let done = city.log(1).propose(&proposal, crate::city::PATIENCE).await.unwrap();
+    assert!(matches!(done.verdict, domain::Verdict::Yes { .. }), "{:?}", done.verdict);
+    let refused = business.order(&casa, &[("meal", 1)], local("swish")).await.ok(422);
+    assert_eq!(refused["errors"][0]["pointer"], "/payment/type");
     city.end().await;
 }
