@@ -53,6 +53,11 @@ const MARKS: &[(&str, &[&str])] = &[
     ("руб", &["RUB"]),
     ("₴", &["UAH"]),
     ("грн", &["UAH"]),
+    ("гривні", &["UAH"]),
+    ("гривень", &["UAH"]),
+    ("рублей", &["RUB"]),
+    ("kroner", &["NOK", "DKK"]),
+    ("kronor", &["SEK"]),
     ("₪", &["ILS"]),
     ("nis", &["ILS"]),
     ("₫", &["VND"]),
@@ -165,7 +170,8 @@ impl Currency {
         if self.takes(&code) {
             return CurrencyMatch::Fits;
         }
-        let marked = MARKS.iter().find(|(mark, _)| *mark == text).map(|(_, codes)| *codes);
+        let sign = if ["dollar", "dollars"].contains(&text.as_str()) { "$" } else { &text };
+        let marked = MARKS.iter().find(|(mark, _)| *mark == sign).map(|(_, codes)| *codes);
         match marked {
             Some(codes) if codes.iter().any(|code| self.takes(code)) => CurrencyMatch::Fits,
             Some(codes) => {
@@ -182,7 +188,11 @@ impl Currency {
         // Many short words are also a sign or a code, such as `R` and `all`.
         let is_sure = |word: &&str| {
             let is_code = MARKS.iter().any(|(_, codes)| codes.contains(word)) && *word != "ALL";
-            is_code || !word.is_ascii() || word.contains('$') || word.starts_with("Rs")
+            is_code
+                || word.len() > 3
+                || !word.is_ascii()
+                || word.contains('$')
+                || word.starts_with("Rs")
         };
         words.filter(is_sure).find_map(|word| match self.named(word) {
             CurrencyMatch::Other(code) => Some(code),
