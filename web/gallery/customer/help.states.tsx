@@ -20,6 +20,23 @@ const states: States = {
     settled: () => (
       <ClaimCard order={order} claim={claimOf({ state: "settled", kind: "quality", amount })} />
     ),
+    "refund has failed": () => (
+      <ClaimCard
+        order={{
+          ...order,
+          refunds: [
+            {
+              refund_id: "a",
+              state: "failed",
+              amount,
+              fault: "restaurant",
+              made_at: order.placed_at,
+            },
+          ],
+        }}
+        claim={claimOf({ state: "settled", amount, refund_id: "a" })}
+      />
+    ),
     refused: () => (
       <ClaimCard
         order={order}

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Receipt } from "../schema.ts";
-import { claimed, voucherShare } from "./refunds.ts";
+import { claimed, hasFailedRefund, voucherShare } from "./refunds.ts";
 
 const eur = (amount: number) => ({ amount, currency: "EUR" });
 
@@ -24,4 +24,13 @@ test("refunds and claims show the share that goes back to a voucher", () => {
     [575, 1_150],
   );
   assert.deepEqual(claimed({ asked: eur(0), to_voucher: eur(900) }), eur(900));
+});
+
+test("complaint counts as unpaid only if its own refund has failed", () => {
+  const refunds = [
+    { refund_id: "a", state: "failed" },
+    { refund_id: "b", state: "done" },
+  ] as const;
+  const failed = ["a", "b", null].map((refund_id) => hasFailedRefund({ refund_id }, [...refunds]));
+  assert.deepEqual(failed, [true, false, false]);
 });

@@ -48,3 +48,9 @@ export const voucherShare = (
   ];
   return paid > 0 ? Math.min(left, off, Math.round((off * what) / paid)) : 0;
 };
+
+/** Checks whether the refund that has settled a complaint did not reach the customer. */
+export const hasFailedRefund = (
+  { refund_id }: Pick<Claim, "refund_id">,
+  refunds: Pick<Refund, "refund_id" | "state">[] = [],
+): boolean => refunds.some((it) => it.refund_id === refund_id && it.state === "failed");

@@ -1,6 +1,6 @@
 /** Card with the state of a complaint. */
 
-import { claimed } from "../../core/food/refunds.ts";
+import { claimed, hasFailedRefund } from "../../core/food/refunds.ts";
 import { day, money, time } from "../../core/format.ts";
 import type { Claim, Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
@@ -23,12 +23,13 @@ const standing = (claim: Claim): string => {
 export const ClaimCard = ({ claim, order }: { claim: Claim; order: Order }) => {
   const { state, kind, lines, answer, decision } = claim;
   const dishes = lines.flatMap(({ line }) => order.receipt.lines[line]?.title ?? []).join(", ");
+  const hasFailed = hasFailedRefund(claim, order.refunds);
   return (
     <section class="card stack">
       <div class="side">
         <h2 class="grow">{t.find(`wrong_${kind}`) ?? kind}</h2>
-        <Badge kind={KINDS[state as keyof typeof KINDS] ?? "plain"}>
-          {t.find(`claim_is_${state}`) ?? state}
+        <Badge kind={hasFailed ? "warm" : (KINDS[state as keyof typeof KINDS] ?? "plain")}>
+          {hasFailed ? t("claim_is_contested") : (t.find(`claim_is_${state}`) ?? state)}
         </Badge>
       </div>
       {dishes && (
@@ -36,7 +37,7 @@ export const ClaimCard = ({ claim, order }: { claim: Claim; order: Order }) => {
           <bdi>{dishes}</bdi>
         </p>
       )}
-      <p>{standing(claim)}</p>
+      <p>{hasFailed ? t("claim_refund_failed") : standing(claim)}</p>
       {answer && (
         <p class="reply soft">
           <b>{order.restaurant_name}:</b> <bdi>{answer}</bdi>

@@ -220,6 +220,8 @@ export const de: Translation<typeof en> = {
     "Sie beantragen eine Erstattung von {amount}. Das Restaurant antwortet bis {day}, {time}.",
   claim_contested: "Das Restaurant widerspricht. Unser Support entscheidet.",
   claim_settled: "Sie erhalten eine Erstattung von {amount}.",
+  claim_refund_failed:
+    "Ihre Erstattung ist fehlgeschlagen. Unser Support weiß Bescheid; eine neue Erstattung sehen Sie in der Bestellung.",
   claim_refused: "Dafür erhalten Sie keine Erstattung.",
   claim_is_open: "In Prüfung",
   claim_is_contested: "Beim Support",

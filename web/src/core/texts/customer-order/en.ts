@@ -223,6 +223,8 @@ export const en = {
   claim_open: "You are asking for a refund of {amount}. The restaurant answers by {day}, {time}.",
   claim_contested: "The restaurant disagrees. Our support will decide.",
   claim_settled: "You get a refund of {amount}.",
+  claim_refund_failed:
+    "Your refund has failed. Our support has been told; the order shows any new refund.",
   claim_refused: "You get no refund for this.",
   claim_is_open: "In review",
   claim_is_contested: "With our support",

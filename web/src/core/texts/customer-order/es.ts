@@ -214,6 +214,8 @@ export const es: Translation<typeof en> = {
   claim_open: "Pide un reembolso de {amount}. El restaurante responde como tarde {day}, {time}.",
   claim_contested: "El restaurante no está de acuerdo. Decide nuestro equipo.",
   claim_settled: "Recibe un reembolso de {amount}.",
+  claim_refund_failed:
+    "Su reembolso ha fallado. Nuestro soporte está avisado; verá cualquier nuevo reembolso en el pedido.",
   claim_refused: "No hay reembolso en este caso.",
   claim_is_open: "En revisión",
   claim_is_contested: "Con nuestro equipo",

@@ -218,6 +218,8 @@ export const fr: Translation<typeof en> = {
     "Vous demandez un remboursement de {amount}. Le restaurant répond au plus tard {day}, {time}.",
   claim_contested: "Le restaurant n’est pas d’accord. Notre équipe tranche.",
   claim_settled: "Vous recevez un remboursement de {amount}.",
+  claim_refund_failed:
+    "Votre remboursement a échoué. Notre assistance est prévenue ; tout nouveau remboursement figure dans la commande.",
   claim_refused: "Il n’y a pas de remboursement.",
   claim_is_open: "En cours",
   claim_is_contested: "Chez notre équipe",

@@ -214,6 +214,8 @@ export const pt: Translation<typeof en> = {
   claim_open: "Pede um reembolso de {amount}. O restaurante responde até {day}, {time}.",
   claim_contested: "O restaurante não concorda. A nossa equipa decide.",
   claim_settled: "Recebe um reembolso de {amount}.",
+  claim_refund_failed:
+    "O seu reembolso falhou. O nosso apoio foi avisado; um novo reembolso aparece na encomenda.",
   claim_refused: "Neste caso não há reembolso.",
   claim_is_open: "Em análise",
   claim_is_contested: "Com a nossa equipa",

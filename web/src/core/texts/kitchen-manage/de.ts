@@ -242,7 +242,7 @@ export const de: Translation<typeof en> = {
   claim_allergy: "Allergie",
   claim_is_open: "Antwort nötig",
   claim_is_contested: "Beim Support",
-  claim_is_settled: "Erstattet",
+  claim_is_settled: "Erledigt",
   claim_is_refused: "Abgelehnt",
   claim_photos: {
     one: "Unser Support hat ein Foto",

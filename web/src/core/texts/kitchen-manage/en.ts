@@ -237,7 +237,7 @@ export const en = {
   claim_allergy: "Allergy",
   claim_is_open: "Answer needed",
   claim_is_contested: "With our support",
-  claim_is_settled: "Refunded",
+  claim_is_settled: "Settled",
   claim_is_refused: "Declined",
   claim_photos: {
     one: "Our support has one photo",

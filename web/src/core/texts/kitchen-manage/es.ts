@@ -237,7 +237,7 @@ export const es: Translation<typeof en> = {
   claim_allergy: "Alergia",
   claim_is_open: "Espera su respuesta",
   claim_is_contested: "Con soporte",
-  claim_is_settled: "Reembolsada",
+  claim_is_settled: "Resuelta",
   claim_is_refused: "Rechazada",
   claim_photos: {
     one: "Nuestro soporte tiene una foto",

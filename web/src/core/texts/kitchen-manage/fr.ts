@@ -237,7 +237,7 @@ export const fr: Translation<typeof en> = {
   claim_allergy: "Allergie",
   claim_is_open: "À vous de répondre",
   claim_is_contested: "Chez notre support",
-  claim_is_settled: "Remboursée",
+  claim_is_settled: "Réglée",
   claim_is_refused: "Refusée",
   claim_photos: {
     one: "Notre support dispose d’une photo",

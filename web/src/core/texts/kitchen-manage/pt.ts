@@ -241,7 +241,7 @@ export const pt: Translation<typeof en> = {
   claim_allergy: "Alergia",
   claim_is_open: "Resposta necessária",
   claim_is_contested: "Com o apoio",
-  claim_is_settled: "Reembolsada",
+  claim_is_settled: "Resolvida",
   claim_is_refused: "Recusada",
   claim_photos: { one: "O nosso apoio tem uma foto", other: "O nosso apoio tem {count} fotos" },
   give_back: "Reembolsar {amount}",

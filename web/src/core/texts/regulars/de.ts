@@ -37,7 +37,7 @@ export const de: Translation<typeof en> = {
   dismiss: "Verwerfen",
   import: "Liste importieren",
   list_hint:
-    "Eine CSV-Datei oder Tabelle mit bis zu 100 Zeilen, je mit Name, Adresse und Telefon. Tag, Uhrzeit, Referenz und Hinweis sind möglich.",
+    "Eine CSV-Datei oder Tabelle mit bis zu 100 Zeilen, je mit Name, Adresse und Telefon. Tag, Uhrzeit, Referenz und Hinweis sind möglich. Ausgeblendete und gefilterte Zeilen zählen mit.",
   choose_file: "Datei wählen",
   usual: "Für Zeilen ohne Tag oder Uhrzeit",
   sheet: "Tabellenblatt",

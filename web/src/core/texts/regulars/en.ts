@@ -36,7 +36,7 @@ export const en = {
   dismiss: "Dismiss",
   import: "Import a list",
   list_hint:
-    "A CSV file or spreadsheet with up to 100 rows, each with name, address and phone. It may have a day, a time, a reference and a note.",
+    "A CSV file or spreadsheet with up to 100 rows, each with name, address and phone. It may have a day, a time, a reference and a note. Hidden and filtered rows count too.",
   choose_file: "Choose a file",
   usual: "For rows without a day or time",
   sheet: "Sheet",

@@ -37,7 +37,7 @@ export const es: Translation<typeof en> = {
   dismiss: "Descartar",
   import: "Importar una lista",
   list_hint:
-    "Un CSV u hoja de cálculo de hasta 100 filas, con nombre, dirección y teléfono. Puede llevar día, hora, referencia y nota.",
+    "Un CSV u hoja de cálculo de hasta 100 filas, con nombre, dirección y teléfono. Puede llevar día, hora, referencia y nota. Las filas ocultas o filtradas también cuentan.",
   choose_file: "Elegir un archivo",
   usual: "Para filas sin día u hora",
   sheet: "Hoja",

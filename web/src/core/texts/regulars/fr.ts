@@ -37,7 +37,7 @@ export const fr: Translation<typeof en> = {
   dismiss: "Ignorer",
   import: "Importer une liste",
   list_hint:
-    "Un fichier CSV ou un tableur de 100 lignes au plus, avec nom, adresse et téléphone. Jour, heure, référence et note sont possibles.",
+    "Un fichier CSV ou un tableur de 100 lignes au plus, avec nom, adresse et téléphone. Jour, heure, référence et note sont possibles. Les lignes masquées ou filtrées comptent aussi.",
   choose_file: "Choisir un fichier",
   usual: "Pour les lignes sans jour ni heure",
   sheet: "Feuille",

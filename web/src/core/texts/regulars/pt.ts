@@ -37,7 +37,7 @@ export const pt: Translation<typeof en> = {
   dismiss: "Ignorar",
   import: "Importar uma lista",
   list_hint:
-    "Um CSV ou folha de cálculo com até 100 linhas, com nome, morada e telefone. Pode ter dia, hora, referência e nota.",
+    "Um CSV ou folha de cálculo com até 100 linhas, com nome, morada e telefone. Pode ter dia, hora, referência e nota. As linhas ocultas ou filtradas também contam.",
   choose_file: "Escolher um ficheiro",
   usual: "Para linhas sem dia ou hora",
   sheet: "Folha",
