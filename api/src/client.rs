@@ -150,8 +150,7 @@ impl Client {
         if let Some(wrong) = urls.iter().find(|url| !is_address(url)) {
             return Err(ClientError::NoAddress(wrong.clone()));
         }
-        // Fails if the process has a crypto provider already. Any provider will do.
-        let _ = rustls::crypto::ring::default_provider().install_default();
+        crate::tls::install_provider();
         let http = reqwest::Client::builder().connect_timeout(CONNECT).timeout(ATTEMPT);
         // A 307 redirect would send the login's body to an address that the caller has not named.
         let http = http.redirect(reqwest::redirect::Policy::none());

@@ -32,6 +32,8 @@ pub mod shops;
 mod site;
 pub mod strict_json;
 pub mod texts;
+#[cfg(feature = "tls")]
+pub mod tls;
 pub mod version;
 pub mod wire;
 

@@ -287,6 +287,7 @@ fn is_tar(path: &Path) -> bool {
 
 fn bucket_of(at: &Destination, bucket: &str) -> Result<Arc<dyn ObjectStore>, String> {
     // This fails if a provider is already installed, which is fine: any provider works.
+    #[expect(deprecated, reason = "ring lacks post-quantum keys, but needs no second TLS stack")]
     let _ = rustls::crypto::ring::default_provider().install_default();
     let mut builder = match &at.credentials {
         Some(_) => AmazonS3Builder::new(),

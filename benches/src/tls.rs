@@ -14,7 +14,7 @@ use tokio_rustls::client::TlsStream;
 use tokio_rustls::rustls::client::Resumption;
 use tokio_rustls::rustls::pki_types::CertificateDer;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
-use tokio_rustls::rustls::{ClientConfig, RootCertStore, crypto};
+use tokio_rustls::rustls::{ClientConfig, RootCertStore};
 use tokio_util::either::Either;
 
 /// Connection without or with TLS.
@@ -26,7 +26,7 @@ static TRUSTED: RwLock<BTreeMap<SocketAddr, TlsConnector>> = RwLock::new(BTreeMa
 pub(crate) fn trust(node: SocketAddr, authority: &Path) -> anyhow::Result<()> {
     let mut roots = RootCertStore::empty();
     roots.add(CertificateDer::from_pem_file(authority)?)?;
-    let mut config = ClientConfig::builder_with_provider(crypto::ring::default_provider().into())
+    let mut config = ClientConfig::builder_with_provider(api::tls::provider())
         .with_safe_default_protocol_versions()?
         .with_root_certificates(roots)
         .with_no_client_auth();

@@ -55,7 +55,7 @@ pub(crate) fn trusting(authorities: Arc<RootCertStore>, connect: Duration) -> Cl
     connector.set_nodelay(true);
     connector.enforce_http(false);
     // Without ALPN the connection speaks HTTP/1.1, which WebSockets need.
-    let provider = Arc::new(rustls::crypto::ring::default_provider());
+    let provider = api::tls::provider();
     let tls = ClientConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()
         .expect("ring supports the default versions")

@@ -146,8 +146,7 @@ impl HttpClient {
     /// # Errors
     /// If the system provides no HTTP client.
     pub fn within(answered: Duration) -> Result<Self> {
-        // This fails if a provider is already installed, which is fine: any provider works.
-        let _ = rustls::crypto::ring::default_provider().install_default();
+        api::tls::install_provider();
         let http = reqwest::Client::builder().connect_timeout(CONNECT_WITHIN).no_proxy();
         let http = http.timeout(answered).build().context("no HTTP client")?;
         Ok(Self { http })

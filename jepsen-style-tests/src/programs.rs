@@ -24,14 +24,14 @@ pub fn fdnode() -> Result<PathBuf> {
     }
 }
 
-/// Finds a built program in the folder of this executable or in its parent, since test executables
-/// are in a subfolder.
+/// Finds a built program in the folder of this executable or above it, since cargo puts tests into
+/// `build/CRATE/HASH/out`.
 ///
 /// # Errors
 /// If it is not built.
 pub fn built(name: &str) -> Result<PathBuf> {
     let own = std::env::current_exe().context("where am I?")?;
-    let folders = own.ancestors().skip(1).take(2);
+    let folders = own.ancestors().skip(1).take(5);
     let found = folders.map(|folder| folder.join(name)).find(|path| path.is_file());
     found.with_context(|| {
         format!("{name} is not built beside {}: run `cargo xtask test`", own.display())

@@ -43,7 +43,7 @@ fn wide(bytes: &[u8]) -> Option<&'static Encoding> {
     if let Some((encoding, _)) = Encoding::for_bom(bytes) {
         return [UTF_16LE, UTF_16BE].into_iter().find(|wide| *wide == encoding);
     }
-    let pairs = bytes.chunks_exact(2);
+    let (pairs, _) = bytes.as_chunks::<2>();
     let (mut count, mut first, mut second) = (0_usize, 0_usize, 0_usize);
     for pair in pairs {
         count += 1;

@@ -8,7 +8,7 @@ use crate::settings::Tls;
 use domain::time::Timestamp;
 use rustls::client::WebPkiServerVerifier;
 use rustls::client::danger::ServerCertVerifier;
-use rustls::crypto::ring;
+use rustls::crypto::{CryptoProvider, ring};
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use rustls::{CertificateError, Error, RootCertStore};
@@ -64,7 +64,7 @@ pub(crate) fn ends_at_ms(tls: &Tls, city_id: &str, id: u64) -> Option<i64> {
     let (authority, chain) = (read(&tls.ca).ok()?, read(&tls.certificate).ok()?);
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(authority);
-    let provider = Arc::new(ring::default_provider());
+    let provider = provider();
     let verifier = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), provider);
     let verifier = verifier.build().ok()?;
     let name = ServerName::try_from(certificate_name(city_id, id)).ok()?;
@@ -80,6 +80,12 @@ pub(crate) fn ends_at_ms(tls: &Tls, city_id: &str, id: u64) -> Option<i64> {
             Err(_) => return None,
         }
     }
+}
+
+/// Returns the algorithms of the connections between nodes.
+#[expect(deprecated, reason = "ring lacks post-quantum keys, but needs no second TLS stack")]
+pub(crate) fn provider() -> Arc<CryptoProvider> {
+    Arc::new(ring::default_provider())
 }
 
 #[cfg(test)]

@@ -1,9 +1,10 @@
 //! HTTPS certificates, from files or one for each host name. Both can be replaced while the server
 //! runs.
 
+use crate::tls;
 use parking_lot::{Mutex, RwLock};
 use rustls::ServerConfig;
-use rustls::crypto::{CryptoProvider, ring};
+use rustls::crypto::CryptoProvider;
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::server::{ClientHello, ResolvesServerCert};
@@ -131,7 +132,7 @@ impl Https {
     /// # Errors
     /// The library supports no safe version of TLS.
     pub fn without_certificates() -> Result<Self, CertificateError> {
-        let (certificate, provider) = (Arc::default(), Arc::new(ring::default_provider()));
+        let (certificate, provider) = (Arc::default(), tls::provider());
         let resolver: Arc<dyn ResolvesServerCert> = Arc::<CurrentCertificate>::clone(&certificate);
         let mut config = ServerConfig::builder_with_provider(provider)
             .with_safe_default_protocol_versions()
@@ -155,7 +156,7 @@ impl Https {
         let mut all = Vec::with_capacity(hosts.len());
         for (host, certificate, key) in hosts {
             let pem = Pem { certificate: certificate.into_bytes(), key: key.into_bytes() };
-            all.push((host, Arc::new(pem.certified(&ring::default_provider())?)));
+            all.push((host, Arc::new(pem.certified(&tls::provider())?)));
         }
         *self.certificate.0.write() = all;
         Ok(())
@@ -167,7 +168,7 @@ impl Https {
     }
 
     fn use_only(&self, pem: &Pem) -> Result<(), CertificateError> {
-        let certified = Arc::new(pem.certified(&ring::default_provider())?);
+        let certified = Arc::new(pem.certified(&tls::provider())?);
         *self.certificate.0.write() = vec![(String::new(), certified)];
         Ok(())
     }
@@ -324,7 +325,7 @@ mod tests {
     ) -> io::Result<tokio_rustls::client::TlsStream<TcpStream>> {
         let mut roots = RootCertStore::empty();
         roots.add(trusted.clone()).unwrap();
-        let provider = Arc::new(ring::default_provider());
+        let provider = tls::provider();
         let mut config = ClientConfig::builder_with_provider(provider)
             .with_safe_default_protocol_versions()
             .unwrap()

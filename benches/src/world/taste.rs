@@ -114,7 +114,7 @@ impl Taste {
         address: Address,
         key: &str,
     ) -> Result<PlaceOrderRequest, RequestFailure> {
-        let wish = IfUnavailable::clone(&self.if_unavailable);
+        let wish = self.if_unavailable;
         let with_wish = |line| BasketLine { if_unavailable: Some(wish), ..line };
         let basket: Vec<BasketLine> = basket.into_iter().map(with_wish).collect();
         let address = (self.fulfilment == Fulfilment::Delivery).then_some(address);

@@ -11,7 +11,6 @@ use cluster_config::{
 };
 use rustls::client::WebPkiServerVerifier;
 use rustls::client::danger::ServerCertVerifier;
-use rustls::crypto::ring;
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use rustls::sign::CertifiedKey;
@@ -199,7 +198,7 @@ pub(super) fn check_chain(
     let (authority, chain) = (read(ca)?, read(certificate)?);
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(authority);
-    let provider = Arc::new(ring::default_provider());
+    let provider = api::tls::provider();
     #[expect(clippy::wildcard_enum_match_arm, reason = "every other error has words of its own")]
     let in_words = |error: Error| match error {
         Error::InvalidCertificate(

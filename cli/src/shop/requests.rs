@@ -22,7 +22,7 @@ use serde_json::json;
 #[derive(Debug, clap::Subcommand)]
 pub(crate) enum Command {
     /// Show the fee and the times of a courier, without reserving one
-    #[command(mut_arg("address", required))]
+    #[command(mut_arg("address", |it| it.required(true)))]
     Quote {
         #[command(flatten)]
         ride: RideOptions,
@@ -32,9 +32,9 @@ pub(crate) enum Command {
     },
     /// Request a courier for goods that the shop has sold elsewhere
     #[command(
-        mut_arg("address", required),
-        mut_arg("recipient", required),
-        mut_arg("phone", required)
+        mut_arg("address", |it| it.required(true)),
+        mut_arg("recipient", |it| it.required(true)),
+        mut_arg("phone", |it| it.required(true))
     )]
     Call {
         #[command(flatten)]
@@ -121,10 +121,6 @@ pub(crate) struct RecipientOptions {
     /// Tip that the shop gives the courier
     #[arg(long, value_parser = not_negative)]
     pub(super) tip: Option<TypedAmount>,
-}
-
-fn required(arg: clap::Arg) -> clap::Arg {
-    arg.required(true)
 }
 
 impl RideOptions {

@@ -41,7 +41,7 @@ impl Script {
                 let (orders, dishes) = (number("orders"), number("dishes"));
                 let capacity = Capacity { orders, dishes, money: words.number("money").map(Money) };
                 let restaurant_id = self.restaurant_id(words.subject);
-                let capacity = Some(capacity).filter(|_| !words.has("none"));
+                let capacity = (!words.has("none")).then_some(capacity);
                 ("op", Command::SetCapacity(SetCapacity { restaurant_id, capacity }))
             }
             "busy" => {

@@ -142,7 +142,7 @@ pub(super) fn meanings(head: Option<&Row>, rows: &[Row]) -> Vec<(Meaning, bool)>
     let mut found = Vec::from_iter((0..width).map(named));
     for column in 0..width {
         // A number that stands far from the street counts the rows.
-        let beside = [column.checked_sub(1), Some(column + 1).filter(|_| column > 0)];
+        let beside = [column.checked_sub(1), (column > 0).then_some(column + 1)];
         let is_address = |place: &usize| {
             matches!(found.get(*place), Some(Some(Meaning::Address | Meaning::Floor)))
         };

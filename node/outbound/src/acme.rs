@@ -180,8 +180,7 @@ fn step<'a, T>(work: impl Future<Output = Result<T, AcmeError>> + Send + 'a) -> 
 }
 
 fn builder(config: &Acme) -> Result<AccountBuilder, Error> {
-    // Fails if a provider is installed already. Any provider works.
-    let _ = rustls::crypto::ring::default_provider().install_default();
+    api::tls::install_provider();
     config.ca.as_ref().map_or_else(Account::builder, Account::builder_with_root)
 }
 

@@ -211,9 +211,9 @@ pub fn serve_if_child(parsers: &[Parser]) {
 /// Warns if there is none.
 fn find_program() -> Option<PathBuf> {
     let beside = std::env::current_exe().ok().and_then(|own| {
-        let folder = own.parent()?;
-        // Cargo puts tests one folder below the programs.
-        Some(if folder.ends_with("deps") { folder.parent()? } else { folder }.join("fdnode"))
+        // Cargo puts a test into `build/CRATE/HASH/out`, below the programs.
+        let is_test = own.parent()?.ends_with("out");
+        Some(own.ancestors().nth(if is_test { 5 } else { 1 })?.join("fdnode"))
     });
     let program = beside.filter(|path| path.is_file());
     if program.is_none() {

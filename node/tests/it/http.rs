@@ -40,7 +40,7 @@ pub(crate) struct HttpResponse {
 
 /// Creates an HTTP client that reuses connections, as apps do.
 pub(crate) fn http() -> reqwest::Client {
-    let _ = rustls::crypto::ring::default_provider().install_default();
+    api::tls::install_provider();
     reqwest::Client::builder().timeout(Duration::from_secs(30)).no_proxy().build().unwrap()
 }
 

@@ -7,11 +7,11 @@
 //! 2. The newcomer compares that certificate with the one it expects, and begins TLS under it.
 //! 3. It sends one question and gets one answer. The application defines their content.
 
+use crate::certificate::provider;
 use crate::city::CityHandle;
 use crate::peers::transport::certificate_name;
 use crate::settings::Settings;
 use futures_util::future::BoxFuture;
-use rustls::crypto::ring::default_provider;
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
 use rustls::version::TLS13;
@@ -115,7 +115,7 @@ async fn accept(settings: &Settings, mut stream: TcpStream) -> io::Result<Newcom
     send(&mut stream, &authority_der(&tls.ca)?).await?;
     let chain = CertificateDer::pem_slice_iter(&tls.certificate).flatten().collect();
     let key = PrivateKeyDer::from_pem_slice(&tls.key).map_err(io::Error::other)?;
-    let config = ServerConfig::builder_with_provider(Arc::new(default_provider()))
+    let config = ServerConfig::builder_with_provider(provider())
         .with_protocol_versions(&[&TLS13])
         .and_then(|config| config.with_no_client_auth().with_single_cert(chain, key))
         .map_err(io::Error::other)?;
@@ -154,7 +154,7 @@ pub fn ask_as_newcomer<'a>(
         }
         let mut roots = RootCertStore::empty();
         roots.add(authority.into()).map_err(io::Error::other)?;
-        let config = ClientConfig::builder_with_provider(Arc::new(default_provider()))
+        let config = ClientConfig::builder_with_provider(provider())
             .with_protocol_versions(&[&TLS13])
             .map_err(io::Error::other)?
             .with_root_certificates(roots)

@@ -222,7 +222,7 @@ async fn replica_comparison_has_no_false_alarm_from_restarts_snapshots_joins_or_
     for writer in 1..=4 {
         let city = group.city(1);
         group.run_on(1, async move {
-            for n in (writer << 32).. {
+            for n in (writer << 32)..((writer + 1) << 32) {
                 drop(city.propose(&wish(n), PATIENCE).await); // some fail during an election
                 // A stopped node refuses at once, and its runtime could never end this task.
                 tokio::task::yield_now().await;

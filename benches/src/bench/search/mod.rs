@@ -76,7 +76,7 @@ pub struct Options {
 /// A program of fd does not start, or a request fails. Other search engines may be missing.
 pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
     let dishes = options.dishes.as_deref().map_or_else(DishList::built_in, DishList::read)?;
-    let dishes = Some(dishes).filter(|_| !options.few_words);
+    let dishes = (!options.few_words).then_some(dishes);
     let setup = CitySetup { single_node: options.single_node, ..setup.clone() };
     let mut cluster = Cluster::start(&setup).await?;
     let task = Task::new(cluster.founding.centre, options.restaurants, dishes.clone());

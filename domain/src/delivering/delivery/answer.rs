@@ -142,10 +142,11 @@ pub(crate) fn expire_offer(
     let delivery = city.delivery(delivery_id)?.ok_or(Rejection::NotDue)?;
     let order_id = delivery.order_id;
     let awaited = match delivery.status {
-        DeliveryStatus::Offering { courier_id, expires_at, .. } => Some(courier_id).filter(|_| {
+        DeliveryStatus::Offering { courier_id, expires_at, .. } => {
             let due = Due::OfferExpires(delivery_id, delivery.fence);
-            delivery.fence == fence && Deadline { due_at: expires_at, due } == deadline
-        }),
+            let is_due = Deadline { due_at: expires_at, due } == deadline;
+            (delivery.fence == fence && is_due).then_some(courier_id)
+        }
         DeliveryStatus::Waiting
         | DeliveryStatus::Unassigned
         | DeliveryStatus::Assigned { .. }

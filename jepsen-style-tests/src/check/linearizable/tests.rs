@@ -212,8 +212,8 @@ fn calls() -> impl Strategy<Value = Vec<TimedCall<RegisterStep>>> {
     prop::collection::vec(call, 1..=6).prop_flat_map(|calls| {
         let moments: Vec<usize> = (0..2 * calls.len()).collect();
         (Just(calls), Just(moments).prop_shuffle()).prop_map(|(calls, moments)| {
-            let pairs = moments.chunks_exact(2);
-            let call = |((step, sure), pair): ((RegisterStep, bool), &[usize])| TimedCall {
+            let pairs = moments.as_chunks::<2>().0;
+            let call = |((step, sure), pair): ((RegisterStep, bool), &[usize; 2])| TimedCall {
                 step,
                 asked: pair[0].min(pair[1]),
                 answered: sure.then(|| pair[0].max(pair[1])),

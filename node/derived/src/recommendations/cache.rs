@@ -29,8 +29,6 @@ const ORDER_BYTES: u64 = 150;
 const WAITING_ORDERS: usize = 200;
 /// Weight of a history without orders, in orders. It covers the ids that may wait.
 const EMPTY_WEIGHT: u64 = 50;
-/// Expected number of histories in the cache.
-const HISTORIES: usize = 1_000;
 /// Most customers whose own dishes are kept.
 const CUSTOMERS: usize = 5_000;
 /// Number of the city's newest orders whose restaurants and customers are read in advance.
@@ -81,7 +79,7 @@ impl OrderHistories {
     /// Creates an empty cache.
     pub fn new(reader: Reader) -> Self {
         let orders = budget().scaled(CACHED_ORDERS) as u64;
-        let empty = |()| Mutex::new(Cache::with_weighter(HISTORIES, orders, BySize));
+        let empty = |()| Mutex::new(Cache::with_weighter(orders, BySize));
         let customers = Mutex::new(Cache::new(budget().scaled(CUSTOMERS)));
         Self { reader, caches: [(); 2].map(empty), customers, emptied: Notify::new() }
     }

@@ -203,7 +203,7 @@ impl DaySearch<'_> {
             for &(from, to) in &old {
                 for start in (from..to - STEP).step_by(STEP as usize).chain([to - STEP]) {
                     let [before, after] = [(from, start), (start + STEP, to)]
-                        .map(|part| Some(part).filter(|_| minutes(&[part]) >= SHORTEST));
+                        .map(|part| (minutes(&[part]) >= SHORTEST).then_some(part));
                     let lost = (before.map_or(from, |it| it.1), after.map_or(to, |it| it.0));
                     let kept = old.iter().copied().filter(|it| *it != (from, to));
                     let mut spans = Vec::from_iter(kept.chain(before).chain(after));

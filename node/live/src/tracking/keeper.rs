@@ -278,7 +278,7 @@ impl TrackingKeeper {
         let points = leg.trail.as_ref().map(trail::LiveTrail::points);
         let Some(points) = points.filter(|points| points.len() > 1) else {
             leg.trail = None;
-            return Some(kept_until).filter(|_| !leg.has_left_door);
+            return (!leg.has_left_door).then_some(kept_until);
         };
         let has_turn = leg.is_direct || (waited_ms >= 2 * TRAIL_OPEN_MS && self.leads());
         // Encrypting fails while the courier's key has not reached this node.

@@ -58,7 +58,7 @@ fn causes(error: &reqwest::Error) -> String {
 
 impl Directories {
     pub(super) fn new(urls: &[String], ca: Option<&Path>) -> anyhow::Result<Self> {
-        let _ = rustls::crypto::ring::default_provider().install_default();
+        api::tls::install_provider();
         let http = Client::builder()
             .redirect(reqwest::redirect::Policy::none())
             .no_proxy()

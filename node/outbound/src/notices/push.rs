@@ -19,7 +19,7 @@ use ring::signature::{ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::time::Duration;
-use web_push_native::p256::elliptic_curve::sec1::ToEncodedPoint;
+use web_push_native::p256::elliptic_curve::sec1::ToSec1Point;
 use web_push_native::p256::{PublicKey, SecretKey};
 
 /// Maximum number of bytes of a message before it is encrypted.
@@ -133,7 +133,7 @@ impl WebPush {
         let lowered: [u8; 32] = std::array::from_fn(|at| if at == 0 { 0x7f } else { seed[at] });
         let secret = SecretKey::from_slice(seed).or_else(|_| SecretKey::from_slice(&lowered));
         let secret = secret.ok().context("the city key gives no key for Web Push")?;
-        let public = secret.public_key().to_encoded_point(false);
+        let public = secret.public_key().to_sec1_point(false);
         let key = EcdsaKeyPair::from_private_key_and_public_key(
             &ECDSA_P256_SHA256_FIXED_SIGNING,
             &secret.to_bytes(),
@@ -257,7 +257,7 @@ fn payload(letter: &OutgoingMessage, details: &PushDetails, city: &str) -> Vec<u
 
 fn encrypted(subscription: &Subscription, payload: Vec<u8>) -> Option<Vec<u8>> {
     let (public, secret) = subscription.keys().ok()?;
-    let mut body = web_push_native::encrypt(payload, &public, &secret.into()).ok()?;
+    let mut body = web_push_native::encrypt(payload, &public, &secret).ok()?;
     // The library writes the record's exact size, and RFC 8291 demands a larger one.
     body.get_mut(RECORD_SIZE.1)?.copy_from_slice(&RECORD_SIZE.0.to_be_bytes());
     Some(body)

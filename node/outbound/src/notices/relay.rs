@@ -22,8 +22,7 @@ pub(super) struct Relays {
 
 /// Creates an HTTP client for a provider that the configuration names.
 pub(crate) fn provider_client(timeout: Duration) -> anyhow::Result<Client> {
-    // Fails if another node of this process has installed a provider. Any provider works.
-    let _ = rustls::crypto::ring::default_provider().install_default();
+    api::tls::install_provider();
     let builder = Client::builder().timeout(timeout).redirect(Policy::none()).no_proxy();
     builder.build().context("messages cannot be sent: install the package `ca-certificates`")
 }

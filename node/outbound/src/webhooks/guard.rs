@@ -65,8 +65,7 @@ pub(crate) struct GuardedClient {
 impl GuardedClients {
     /// Creates clients that keep up to `idle` connections to each host.
     pub(crate) fn new(plain_on_loopback: bool, user_agent: &str, idle: usize) -> Self {
-        // Fails if a provider is installed already. Any provider works.
-        let _ = rustls::crypto::ring::default_provider().install_default();
+        api::tls::install_provider();
         let guarded = |guard: Guard| {
             let client = Client::builder()
                 .dns_resolver(guard.clone())
@@ -358,7 +357,7 @@ mod tests {
         let guard = with_names(vec![vec!["8.8.8.8"], vec!["127.0.0.1"]]);
         assert_eq!(guard.check("https://rebind.example.org/").await, Ok(()));
         let client = reqwest::Client::builder().no_proxy().dns_resolver(guard);
-        let _ = rustls::crypto::ring::default_provider().install_default();
+        api::tls::install_provider();
         let sent = client.build().unwrap().get("http://rebind.example.org:8080/").send().await;
         let error = sent.unwrap_err();
         let mut cause: Option<&dyn std::error::Error> = Some(&error);

@@ -338,8 +338,7 @@ fn call_key(work: &Work) -> String {
 /// # Errors
 /// If the system provides no HTTP client.
 pub(crate) fn http_client(within: Duration) -> anyhow::Result<reqwest::Client> {
-    // Fails if a provider is installed already. Any provider works.
-    let _ = rustls::crypto::ring::default_provider().install_default();
+    api::tls::install_provider();
     let client = reqwest::Client::builder().connect_timeout(CONNECT_WITHIN.min(within));
     let client = client.timeout(within).redirect(reqwest::redirect::Policy::none());
     client.build().context("the gateway cannot be called: install the package `ca-certificates`")

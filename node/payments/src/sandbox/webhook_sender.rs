@@ -46,8 +46,7 @@ impl WebhookSender {
         urls: Vec<String>,
         fates: Arc<FaultInjector>,
     ) -> anyhow::Result<Self> {
-        // Fails if a provider is installed already. Any provider works.
-        let _ = rustls::crypto::ring::default_provider().install_default();
+        api::tls::install_provider();
         let http = reqwest::Client::builder().timeout(WITHIN).no_proxy().build()?;
         let room = Arc::new(Semaphore::new(WAITING));
         let at_once = Semaphore::new(AT_ONCE);

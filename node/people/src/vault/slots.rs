@@ -95,7 +95,7 @@ impl Slots {
         while at < end {
             let some = usize::try_from(end - at).map_or(CHUNK, |left| left.min(CHUNK));
             self.file.read_exact_at(&mut chunk[..some], at)?;
-            for (place, slot) in (at / SLOT as u64..).zip(chunk[..some].chunks_exact(SLOT)) {
+            for (place, slot) in (at / SLOT as u64..).zip(chunk[..some].as_chunks::<SLOT>().0) {
                 if slot[..3] == MAGIC[..3] && slot[3] > MAGIC[3] {
                     let what = "the keys of personal data have a newer format than this release \
                          supports: start the newer release that wrote them; nothing was changed";

@@ -295,7 +295,7 @@ fn without_allergies(
         kind: super::kind::shown(facts, order, restaurant.as_deref(), eyes),
         order_id: order.id,
         number: order.id.number(),
-        account_id: Some(order.customer_id).filter(|_| sees_customer),
+        account_id: sees_customer.then_some(order.customer_id),
         restaurant_id: order.restaurant_id,
         restaurant_name: restaurant.map(|it| it.profile.name.clone()).unwrap_or_default(),
         state: order.status.state(),

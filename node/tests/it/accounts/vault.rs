@@ -71,7 +71,7 @@ fn back_up(city: &TestCity, node: usize) {
 /// Returns the key that was added last to a node's file of encryption keys, in its encrypted form.
 fn newest_key(city: &TestCity, node: usize) -> Vec<u8> {
     let file = fs::read(vault(city, node)).unwrap();
-    file.chunks_exact(SLOT).next_back().unwrap()[WRAPPED].to_vec()
+    file.as_chunks::<SLOT>().0.last().unwrap()[WRAPPED].to_vec()
 }
 
 async fn snapshots(city: &TestCity, founder: &TestPerson) {

@@ -15,9 +15,10 @@ const EMAIL: &str = "zoe@example.org";
 /// Waits until a city's vault has this many slots whose key is overwritten with zeros.
 pub(super) async fn until_destroyed_keys(network: &Network, city: usize, count: usize) {
     let file = network.city(city).config(1).node.data_dir.join("vault/keys");
-    let is_destroyed = |slot: &&[u8]| slot.starts_with(b"fdk1") && slot[44..92] == [0; 48];
+    let is_destroyed = |slot: &&[u8; 128]| slot.starts_with(b"fdk1") && slot[44..92] == [0; 48];
     until("the vault lacks the key", async || {
-        (std::fs::read(&file).ok()?.chunks_exact(128).filter(is_destroyed).count() == count)
+        (std::fs::read(&file).ok()?.as_chunks::<128>().0.iter().filter(is_destroyed).count()
+            == count)
             .then_some(())
     })
     .await;

@@ -167,8 +167,8 @@ async fn server_that_never_greets_is_reported_and_left_after_a_minute() {
 /// Starts a server with TLS that takes every mail. Returns its URL and its certificate.
 fn server_with_own_certificate() -> (String, String) {
     let own = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).unwrap();
-    let _ = rustls::crypto::ring::default_provider().install_default();
-    let config = rustls::ServerConfig::builder().with_no_client_auth();
+    let config = rustls::ServerConfig::builder_with_provider(api::tls::provider());
+    let config = config.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
     let key = own.signing_key.serialize_der().try_into().unwrap();
     let config = Arc::new(config.with_single_cert(vec![own.cert.der().clone()], key).unwrap());
     let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();

@@ -132,6 +132,6 @@ impl Pebble {
 }
 
 fn trusting(root: Certificate) -> ClientBuilder {
-    let _ = rustls::crypto::ring::default_provider().install_default();
+    api::tls::install_provider();
     Client::builder().no_proxy().user_agent("fd-tests").tls_certs_only([root])
 }
