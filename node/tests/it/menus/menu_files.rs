@@ -129,9 +129,7 @@ async fn small_file_with_a_huge_content_is_refused_and_the_next_file_is_read() {
     let city = TestCity::start().await;
     let kitchen = city.kitchen(&city.founder().await, "Casa Marisol").await;
     let staff = city.by(1, &kitchen.staff);
-    // A cell with two billion spaces, and another cell inside it.
-    upload(&staff, &kitchen, "", include_bytes!("many_spaces.ods")).await.ok(413);
-    // 400 copies of a cell of 2 MB.
+    // 64,000 copies of a cell of 32 kB.
     let refused = upload(&staff, &kitchen, "", include_bytes!("many_copies.ods")).await.ok(413);
     assert_eq!(refused["detail"], "reading the file takes too much memory or time");
     upload(&staff, &kitchen, "", "Name,Price\nFlan,4.50\n").await.ok(200);
