@@ -42,6 +42,28 @@ test("typed house number is kept if the map has only the street", { skip }, asyn
   await address.and(page.locator("[aria-invalid]:focus")).waitFor();
 });
 
+test("address is kept at once while the second script is on its way", { skip }, async (t) => {
+  const parts = [customerPart({ step_ms: 3_600_000 })];
+  const { open, context } = await openApps(t, parts, { serviceWorkers: "block" });
+  const position = { lat: 43.549, lng: -5.918 };
+  const data = [{ label: "Avenida de la Paz", detail: "Marisol", kind: "street", position }];
+  await context.route(/v1\/places\?/, (route) => route.fulfill({ json: { data } }));
+  let release = () => {};
+  const held = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await context.route(/customer-later\.js/, (route) => held.then(() => route.continue()));
+  const page = await open("/app/");
+  await page.getByLabel(/^Street(,| and) number/).fill("Avda. de la Paz 41, 3");
+  await page.getByRole("button", { name: /^Avenida de la Paz\s*Marisol/ }).click();
+  const stored = await page.evaluate(() => localStorage.getItem("fd.customer.wish"));
+  assert.match(stored ?? "", /"street":"Avenida de la Paz"/);
+  assert.doesNotMatch(stored ?? "", /"unit"/);
+
+  release();
+  await page.waitForFunction(() => localStorage.getItem("fd.customer.wish")?.includes('"41, 3"'));
+});
+
 test("city in the United States has miles, and the house number first", { skip }, async (t) => {
   const parts = [customerPart({ step_ms: 3_600_000 })];
   const { open, context } = await openApps(t, parts, { serviceWorkers: "block" });

@@ -2,7 +2,6 @@
 
 import { useRef } from "preact/hooks";
 import { call } from "../../core/api/nodes.ts";
-import { atMost } from "../../core/api/patience.ts";
 import { hasCities, otherCity, startIn } from "../../core/cities.ts";
 import type { PlaceFound } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer/index.ts";
@@ -12,18 +11,8 @@ import { LEAST_LETTERS, PlaceRows, usePlaces } from "../../screens/places/places
 import { Button } from "../../ui/forms/button.tsx";
 import { Field, useText } from "../../ui/forms/field.tsx";
 import { chooseByKeys } from "../../ui/forms/suggestions.ts";
-import { FromLater, loadLater } from "../from-later.tsx";
-import type { Door } from "../wish.ts";
-
-/** Maximum wait for the second script. Without it, a typed floor is entered again before paying. */
-const SCRIPT_MS = 3_000;
-
-const doorAt = async (place: PlaceFound, typed: string): Promise<Door> => ({
-  street: place.label,
-  point: place.position,
-  lacksNumber: place.kind === "street" || undefined,
-  unit: (await atMost(SCRIPT_MS, loadLater()))?.typedRest(typed, place) || undefined,
-});
+import { FromLater, later, loadLater } from "../from-later.tsx";
+import { type Door, wish, wishFor } from "../wish.ts";
 
 export const PlaceSearch = ({ onChoose }: { onChoose: (door: Door) => void }) => {
   const text = useText();
@@ -47,6 +36,19 @@ export const PlaceSearch = ({ onChoose }: { onChoose: (door: Door) => void }) =>
       if (data.length === 0) onChoose({ street, point: query, lacksNumber: !/\d/.test(street) });
       return data.slice(0, 3);
     });
+  /** Takes the place at once. A typed floor follows when the second script is there to read it. */
+  const choose = async (place: PlaceFound) => {
+    const words = typed.current;
+    const doorNow = (): Door => ({
+      street: place.label,
+      point: place.position,
+      lacksNumber: place.kind === "street" || undefined,
+      unit: later.peek()?.typedRest(words, place) || undefined,
+    });
+    const door = doorNow();
+    onChoose(door);
+    if (!later.peek() && (await loadLater()) && wish().door === door) wishFor({ door: doorNow() });
+  };
   const places = found.value;
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the keys come from the field and buttons
@@ -69,10 +71,7 @@ export const PlaceSearch = ({ onChoose }: { onChoose: (door: Door) => void }) =>
           {places.length === 0 && <p class="soft">{t("address_unknown")}</p>}
         </div>
       )}
-      <PlaceRows
-        places={places}
-        onChoose={(place) => doorAt(place, typed.current).then(onChoose)}
-      />
+      <PlaceRows places={places} onChoose={choose} />
       {!places?.length && (
         <Button icon="map" onPress={locate}>
           {t("use_position")}
