@@ -4,3 +4,4 @@ pub mod gateways;
 pub mod reconcile;
 pub mod sandbox;
 pub mod signature;
+mod tls;

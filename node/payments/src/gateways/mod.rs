@@ -338,16 +338,10 @@ fn call_key(work: &Work) -> String {
 /// # Errors
 /// If the system provides no HTTP client.
 pub(crate) fn http_client(within: Duration) -> anyhow::Result<reqwest::Client> {
-    install_provider();
+    crate::tls::install_provider();
     let client = reqwest::Client::builder().connect_timeout(CONNECT_WITHIN.min(within));
     let client = client.timeout(within).redirect(reqwest::redirect::Policy::none());
     client.build().context("the gateway cannot be called: install the package `ca-certificates`")
-}
-
-/// Makes ring the process's provider for TLS, unless it has one.
-#[expect(deprecated, reason = "ring lacks post-quantum keys, but needs no second TLS stack")]
-pub(crate) fn install_provider() {
-    let _ = rustls::crypto::ring::default_provider().install_default();
 }
 
 /// An HTTP response with any status.

@@ -46,7 +46,7 @@ impl WebhookSender {
         urls: Vec<String>,
         fates: Arc<FaultInjector>,
     ) -> anyhow::Result<Self> {
-        crate::gateways::install_provider();
+        crate::tls::install_provider();
         let http = reqwest::Client::builder().timeout(WITHIN).no_proxy().build()?;
         let room = Arc::new(Semaphore::new(WAITING));
         let at_once = Semaphore::new(AT_ONCE);
