@@ -6,7 +6,7 @@ use super::backup::{BACKUP, fdnode, make_base};
 use super::backup_losses::{backed_up, warnings};
 use super::buckets::{OURS, store};
 use crate::city::{CitySetup, TestCity, until};
-use crate::people::{TestKitchen, order};
+use crate::people::{TestKitchen, order, profile};
 use cluster_config::{BackupLocation, KeySource};
 use data_encoding::BASE64;
 use rand_pcg::Pcg64;
@@ -378,7 +378,10 @@ async fn play(seed: u64, rounds: usize, bucket: Option<Bucket>) {
     life.set_store(true);
     life.use_new_place();
     life.city.start_all().await;
-    let kitchen = life.city.kitchen(&life.city.founder().await, "Ramen Bar").await;
+    // On a slow machine, three unanswered orders would expire and pause the restaurant.
+    let mut accepting = profile("Ramen Bar");
+    accepting["auto_accept"] = json!(true);
+    let kitchen = life.city.kitchen_with(&life.city.founder().await, "Ramen Bar", accepting).await;
     for step in [Step::Stop].into_iter().chain(steps) {
         eprintln!("seed {seed}: {step:?}");
         Box::pin(life.take(step, &kitchen)).await;
