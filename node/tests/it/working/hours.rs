@@ -164,3 +164,25 @@ fn report_is_the_ledger_less_the_hours_and_follows_a_correction() {
         assert!(!row.contains("Ana"), "{row}");
     });
 }
+
+#[test]
+fn shift_corrected_to_begin_before_the_employment_stays_in_the_payroll() {
+    Town::play(async |town| {
+        let (day, began) = (today(), clock::now());
+        let ana = town.courier("car", KITCHEN).await;
+        town.employ(&ana, 1_500).await;
+        town.step(2 * 3_600).await;
+        let desk = town.fresh_desk().await;
+        let list = format!("/v1/admin/hours?from={}", day.plus_days(-2).unwrap());
+        let shifts = async || desk.get(&list).await.ok(200)["couriers"][0]["shifts"].take();
+        let at = |hours: i64| began.plus_ms(hours * HOUR_MS).to_string();
+        let (replaces, times) =
+            (shifts().await[0]["times"]["from"].take(), json!({"from": at(-22), "until": at(1)}));
+        let patch = json!({"replaces": replaces, "times": times, "reason": "Began earlier"});
+        desk.patch(&format!("/v1/admin/couriers/{}/hours", ana.courier_id), patch).await.ok(200);
+
+        let shift = shifts().await[0].take();
+        assert_eq!(shift["worked_s"], 23 * 3_600, "{shift}");
+        assert!((1..23 * 3_600).contains(&shift["employed_s"].as_i64().unwrap()), "{shift}");
+    });
+}
