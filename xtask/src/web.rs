@@ -161,7 +161,7 @@ fn has_node() -> Result<()> {
     Ok(())
 }
 
-/// Whether a version such as `v26.1.0` is new enough.
+/// Returns true if a version such as `v26.1.0` is new enough.
 fn is_new_enough(version: &str) -> bool {
     let major = version.strip_prefix('v').and_then(|rest| rest.split('.').next()?.parse().ok());
     major.is_some_and(|major: u32| major >= NODE)

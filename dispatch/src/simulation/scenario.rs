@@ -111,7 +111,7 @@ pub struct Conditions {
     pub auto_accept: bool,
     /// True if mean preparation times are learnt during the day. Otherwise they are known.
     pub learns: bool,
-    /// Whether preparation times are known only when the food is ready.
+    /// True if preparation times are known only when the food is ready.
     pub uncertain: bool,
     /// Share of offers that couriers decline, in thousandths.
     pub declines_permille: u32,
@@ -121,7 +121,7 @@ pub struct Conditions {
     pub round: usize,
     /// Minutes between two searches for better waiting places. With 0, couriers ignore them.
     pub moves_every: i32,
-    /// Whether idle couriers stop at restaurants on the way to their waiting place. They can be
+    /// True if idle couriers stop at restaurants on the way to their waiting place. They can be
     /// sent elsewhere from there.
     pub stops_on_way: bool,
     /// True if nothing is planned in minutes without an order.

@@ -155,7 +155,7 @@ pub(super) fn late(
 
 /// Converts a bill to its form in the API.
 pub(super) fn render_bill(facts: &CityFacts, order: &Order, bill: &domain::order::Bill) -> Bill {
-    // Nobody gets or owes the pay for an employee's wasted trip, unless the restaurant caused it.
+    // An employee's wasted trip is not billed, unless the restaurant caused it.
     let is_free = order.is_by_employee() && bill.fault != Some(Fault::Restaurant);
     Bill {
         customer_pays: facts.money(bill.customer_pays),
