@@ -12,23 +12,10 @@ new=${1:?usage: $0 ARCHIVE_OR_PACKAGE [THAT_OF_AN_EARLIER_RELEASE]}
 old=${2:-$new}
 ops=$(dirname "$0")
 boot_within_s=1200
-# The programs need the C library of the system that they were built on.
-suite=$(. /etc/os-release && echo "$VERSION_CODENAME")
-# Later runs use this file again.
-system=$(dirname "$new")/debian-$suite.tar
+system=$("$ops/minimal-debian.sh" "$(dirname "$new")")
 scratch=$(mktemp -d)
 trap 'rm -rf --one-file-system "$scratch"' EXIT
 trap 'exit 1' INT TERM
-
-if [ ! -f "$system" ]; then
-    apt-config dump | sed -n '/^Acquire::\(http\|Check\)/p' > "$scratch/apt.conf"
-    apt-get indextargets --format 'deb $(REPO_URI) $(RELEASE) $(COMPONENT)' \
-        'Origin: Debian' 'Identifier: Packages' | sort -u |
-        mmdebstrap --variant=apt --aptopt="$scratch/apt.conf" \
-            --include=linux-image-cloud-amd64,systemd-sysv,ca-certificates,curl,pebble \
-            "$suite" "$scratch/system.tar" -
-    mv "$scratch/system.tar" "$system"
-fi
 
 root=$scratch/root
 mkdir -p "$root/try/old/target" "$root/try/new/target"

@@ -60,6 +60,21 @@ const isShown = (element?: Element) => {
   return width * height > 0 && element?.checkVisibility({ visibilityProperty: true }) === true;
 };
 
+/** Runs in the page. Replaces the text of a field, and returns whether that has worked. */
+const type = (field: HTMLInputElement, value: string) => {
+  field.focus();
+  field.select();
+  return document.activeElement === field && document.execCommand("insertText", false, value);
+};
+
+/** Does the same for lists, dates and times, whose pickers are outside the page. */
+const pick = (field: HTMLInputElement, value: string) => {
+  field.value = value;
+  const isTaken = !field.disabled && field.value === value;
+  for (const name of ["input", "change"]) field.dispatchEvent(new Event(name, { bubbles: true }));
+  return isTaken;
+};
+
 export class Locator {
   readonly #page: WebKitPage;
   readonly #parts: string[];
@@ -76,12 +91,14 @@ export class Locator {
   getByText = (...how: Parameters<typeof getByTextSelector>) =>
     this.#with(getByTextSelector(...how));
   getByLabel = (text: Text) => this.#with(getByLabelSelector(text));
-  locator = (css: string, { hasText }: { hasText?: Text } = {}): Locator =>
-    hasText
-      ? this.#with(css).#with(getByTextSelector(hasText).replace(":text", ":has-text"))
-      : this.#with(css);
+  locator = (css: string, only: { hasText?: Text } = {}): Locator => this.#with(css).filter(only);
+  filter = ({ hasText }: { hasText?: Text }): Locator =>
+    hasText ? this.#with(getByTextSelector(hasText).replace(":text", ":has-text")) : this;
+  and = (other: Locator) => this.#with(`internal:and=${JSON.stringify(`${other}`)}`);
   or = (other: Locator) => this.#with(`internal:or=${JSON.stringify(`${other}`)}`);
-  first = () => this.#with("nth=0");
+  nth = (place: number) => this.#with(`nth=${place}`);
+  first = () => this.nth(0);
+  last = () => this.nth(-1);
 
   /** Calls `use` in the page, with all elements that match. */
   async #all<T>(use: string | ((all: HTMLElement[]) => T)): Promise<Awaited<T>> {
@@ -95,11 +112,11 @@ export class Locator {
     return this.#all(use);
   }
 
-  /** Calls `use` with the only element that matches. Returns `null` if it is not visible. */
-  #one = <T>(use: (element: HTMLInputElement, value: string) => T, value = "") =>
+  /** Calls `use` with the only element that matches. Returns `null` if it is not `usable`. */
+  #one = <T>(use: (element: HTMLInputElement, value: string) => T, value = "", usable = isShown) =>
     this.#all<T | null>(`(all) => {
       if (all.length > 1) throw new Error(all.length + " elements are " + ${JSON.stringify(`${this}`)});
-      return (${isShown})(all[0]) ? (${use})(all[0], ${JSON.stringify(value)}) : null;
+      return (${usable})(all[0]) ? (${use})(all[0], ${JSON.stringify(value)}) : null;
     }`);
 
   count = () => this.#all((all) => all.length);
@@ -115,6 +132,23 @@ export class Locator {
   async textContent() {
     await this.waitFor();
     return this.#one((element) => element.textContent);
+  }
+
+  /** Waits for the element, which may be hidden, and calls `use` with it. */
+  async evaluate<T>(use: (element: HTMLInputElement, value: string) => T, value = "") {
+    await this.#page.until(`${this}`, async () => ((await this.count()) ? undefined : "it is missing"));
+    return this.#one(use, value, (element) => element !== undefined);
+  }
+
+  getAttribute = (name: string) => this.evaluate((element, it) => element.getAttribute(it), name);
+
+  async selectOption(value: string) {
+    await this.waitFor();
+    assert.ok(await this.#one(pick, value), `${this} has no option ${value}`);
+  }
+
+  async setInputFiles(path: string) {
+    await this.#page.chooseFile(path, () => this.evaluate((input) => input.click()));
   }
 
   click = () =>
@@ -136,11 +170,8 @@ export class Locator {
 
   fill = (text: string) =>
     this.#page.until(`fill ${this}`, async () => {
-      const isFilled = await this.#one((field, value) => {
-        field.focus();
-        field.select();
-        return document.activeElement === field && document.execCommand("insertText", false, value);
-      }, text);
+      const isPicker = await this.#one((field) => /date|time/.test(field.type));
+      const isFilled = await this.#one(isPicker ? pick : type, text);
       return isFilled ? undefined : "it takes no text";
     });
 }

@@ -15,6 +15,7 @@ from gi.repository import GLib, Gtk, WebKit2
 options = json.loads(sys.argv[1])
 answers = os.fdopen(3, "w", buffering=1)
 print_numbers = itertools.count(1)
+file_dialogs = []
 
 
 def send(**message):
@@ -62,6 +63,22 @@ def print_to_file(_, operation):
     return True
 
 
+def hold_file_dialog(_, dialog):
+    file_dialogs.append(dialog)
+    send(event="file-dialog")
+    return True
+
+
+def save(_, download):
+    def place(_, name):
+        download.set_allow_overwrite(True)
+        download.set_destination(GLib.filename_to_uri(f"{folder}/download"))
+        return True
+
+    download.connect("decide-destination", place)
+    download.connect("finished", lambda _: send(event="download", value=f"{folder}/download"))
+
+
 def agree(_, dialog):
     if dialog.get_dialog_type() != WebKit2.ScriptDialogType.ALERT:
         dialog.confirm_set_confirmed(True)
@@ -95,6 +112,7 @@ data = WebKit2.WebsiteDataManager(base_data_directory=folder, base_cache_directo
 data.set_network_proxy_settings(WebKit2.NetworkProxyMode.NO_PROXY, None)
 context = WebKit2.WebContext(website_data_manager=data)
 context.set_preferred_languages([options.get("locale", "en-GB")])
+context.connect("download-started", save)
 context.get_geolocation_manager().connect("start", lambda _: locate(options.get("geolocation")))
 
 view = WebKit2.WebView(web_context=context)
@@ -107,6 +125,8 @@ view.connect("resource-load-started", lambda _, it, __: send(event="fetch", valu
 view.connect("web-process-terminated", lambda *_: Gtk.main_quit())
 view.connect("permission-request", permit)
 view.connect("script-dialog", agree)
+view.connect("run-file-chooser", hold_file_dialog)
+view.connect("create", lambda _, link: send(event="page", value=link.get_request().get_uri()))
 if options.get("prints"):
     view.connect("print", print_to_file)
 content = view.get_user_content_manager()
@@ -123,6 +143,7 @@ view.grab_focus()
 SLOW_COMMANDS = {"evaluate": evaluate, "screenshot": screenshot}
 COMMANDS = {
     "add_script": add_script,
+    "choose_file": lambda path: file_dialogs.pop().select_files([path]),
     "goto": view.load_uri,
     "locate": locate,
     "reload": view.reload,

@@ -40,6 +40,7 @@ export class WebKitPage extends EventEmitter {
   readonly #folder = mkdtempSync(join(tmpdir(), "fd-webkit-"));
   readonly #window;
   readonly #screen;
+  readonly #options;
   readonly #ended = new AbortController();
   #commands = 0;
   #timeoutMs = PATIENCE_MS;
@@ -50,6 +51,7 @@ export class WebKitPage extends EventEmitter {
     const all = { viewport: { width: 1280, height: 720 }, ...options, folder: this.#folder };
     const env = { ...screen.env, NO_AT_BRIDGE: "1", GTK_PRINT_BACKENDS: "file" };
     this.#screen = screen;
+    this.#options = options;
     this.#window = spawn(WINDOW, [JSON.stringify(all)], {
       env,
       stdio: ["pipe", "pipe", "pipe", "pipe"],
@@ -131,6 +133,22 @@ export class WebKitPage extends EventEmitter {
     }
   }
 
+  /** Answers the file dialog that `open` causes. */
+  async chooseFile(path: string, open: () => Promise<unknown>) {
+    await Promise.all([this.#next("file-dialog"), open()]);
+    await this.#ask("choose_file", path);
+  }
+
+  /** Waits for a saved file, or for a new tab. That tab does not share the page's storage. */
+  async waitForEvent(event: "download" | "page") {
+    const { value } = await this.#next(event);
+    if (event === "download") return { path: async () => value };
+    const tab = await new WebKitPage(await openScreen(), this.#options).newPage();
+    this.#ended.signal.addEventListener("abort", () => void tab.close());
+    await tab.goto(value);
+    return tab;
+  }
+
   readonly keyboard = {
     press: (keys: string) =>
       this.input("key", keys.replace(/\w+/g, (key) => KEYS[key] ?? key).replace("Arrow", "")),
@@ -149,6 +167,12 @@ export class WebKitPage extends EventEmitter {
   url = () => this.#url;
   goto = (url: string) => this.#load("goto", url);
   reload = () => this.#load("reload");
+  /** Goes back within the app, which loads no page. */
+  goBack = () =>
+    this.evaluate(`new Promise((done) => {
+      addEventListener("popstate", () => setTimeout(done), { once: true });
+      history.back();
+    })`);
   setDefaultTimeout = (ms: number) => (this.#timeoutMs = ms);
   setGeolocation = (position: Geolocation) => this.#ask("locate", position);
   screenshot = ({ path, fullPage = false }: { path: string; fullPage?: boolean }) =>

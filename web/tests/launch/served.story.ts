@@ -10,7 +10,7 @@ import { setTimeout } from "node:timers/promises";
 import { PATIENCE_MS } from "../browser.ts";
 import { loginOf, skip, told } from "../city/devices.ts";
 import { inTurn } from "../city/in-turn.ts";
-import { exceptStripe, giveStripe } from "../money/stripe.ts";
+import { exceptStripe, giveStripe, presetStripe } from "../money/stripe.ts";
 import type { Phone } from "./phone.ts";
 import {
   begin,
@@ -18,6 +18,7 @@ import {
   decide,
   deliver,
   devices,
+  engine,
   enterCompany,
   hire,
   openStep,
@@ -44,7 +45,10 @@ const chooseLogin = async () => {
   desk = await begin({
     hasOnlyMail: true,
     readCode: (contact) => mailTo(contact, /\d{6}(?= is your code)/),
-    prepare: (device) => giveStripe(device, () => outside.card),
+    prepare: (device) =>
+      engine === "webkit"
+        ? presetStripe(device, outside.card)
+        : giveStripe(device, () => outside.card),
     choosePayment: async (guest) => {
       await guest.page.getByRole("radio", { name: "Card", exact: true }).check();
       await guest.sees("Card form");
@@ -112,7 +116,7 @@ describe("a company opens a city with one command", { skip }, () => {
     await devices.close();
     assert.deepEqual(exceptStripe(devices.complaints), []);
   });
-  const story = inTurn();
+  const story = inTurn(devices);
   story("operator chooses a login at the printed link", chooseLogin);
   story("operator enters Stripe, mail and a bucket, a mistyped key first", enterServices);
   story("operator uploads a map and picks the boundary", uploadMap);

@@ -6,6 +6,7 @@ import { minutes } from "../../src/core/format.ts";
 import { chooseLanguage, LANGUAGES } from "../../src/core/language.ts";
 import { dayName } from "../../src/core/time/week.ts";
 import { Devices, MARKUP, PHONE, told } from "../city/devices.ts";
+import { ENGINES } from "../engines/engines.ts";
 import { unfold } from "../unfold.ts";
 import { Phone } from "./phone.ts";
 import {
@@ -53,7 +54,8 @@ const REASON = `Falta o NIF.${MARKUP}`;
 const NOTE = "Alergia a amendoim";
 const BELL = `Família Sousa${MARKUP}`;
 
-export const devices = new Devices();
+export const engine = ENGINES.find((name) => name === process.env.FD_ENGINE);
+export const devices = new Devices({ engine });
 let desk: Phone;
 let owner: Phone;
 let courier: Phone;

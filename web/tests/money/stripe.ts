@@ -34,6 +34,10 @@ export const giveStripe = async (device: BrowserContext, card: () => string) => 
   await device.exposeFunction("typedCard", card);
 };
 
+/** Puts that script into each page before it is asked for, since WebKit's tests have no routes. */
+export const presetStripe = (device: BrowserContext, card: string) =>
+  device.addInitScript(`${SCRIPT} window.typedCard = () => ${JSON.stringify(card)};`);
+
 /** Returns the complaints of devices, but for their requests for that script. */
 export const exceptStripe = (complaints: string[]) =>
   complaints.filter((one) => !one.startsWith(`asked for ${STRIPE}`));

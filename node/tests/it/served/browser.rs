@@ -10,9 +10,34 @@ use serde_json::json;
 use test_needs::S3Server;
 use tokio::process::Command;
 
-/// Runs `web/tests/launch/served.story.ts`. Its name puts it among the tests that need a browser.
+/// Its name puts it among the tests that need a browser.
 #[tokio::test(flavor = "multi_thread")]
 async fn people_use_the_apps() {
+    launch_in("chromium").await;
+}
+
+mod in_webkit {
+    #[tokio::test(flavor = "multi_thread")]
+    async fn people_use_the_apps() {
+        if ["Xvfb", "xdotool"].iter().all(|program| test_needs::program(program).is_some()) {
+            super::launch_in("webkit").await;
+        }
+    }
+}
+
+/// Prepares an empty server. With `FD_PACKAGE`, it is a new Debian system that installs that package
+/// and runs the city under systemd.
+fn empty_server() -> ServedNode {
+    let mut node = ServedNode::new();
+    if let Ok(package) = std::env::var("FD_PACKAGE") {
+        let script = concat!(env!("CARGO_MANIFEST_DIR"), "/../ops/try-installed.sh");
+        node.prefix = vec![script.to_owned(), package];
+    }
+    node
+}
+
+/// Runs `web/tests/launch/served.story.ts`, and restores its city on another server.
+async fn launch_in(engine: &str) {
     let Some(web) = web_folder().await else { return };
     let outside = tempfile::tempdir().unwrap();
     let [buckets, extract, keys] = ["s3", "town.osm.pbf", "keys"].map(|it| outside.path().join(it));
@@ -21,7 +46,7 @@ async fn people_use_the_apps() {
     let stripe = FakeStripe::start().await;
     write_marisol(&extract);
 
-    let mut node = ServedNode::new();
+    let mut node = empty_server();
     node.start(&["--name", "Vallemar", "--centre", "43.55,-5.92", "--language", "en"]).await;
     let link = node.link().await;
     let secrets = stripe.files();
@@ -40,6 +65,7 @@ async fn people_use_the_apps() {
     stories
         .args(["--test-reporter=spec", "tests/launch/served.story.ts"])
         .current_dir(web)
+        .env("FD_ENGINE", engine)
         .envs([("FD_SERVED", told.to_string()), ("FD_PLACES", json!(places).to_string())])
         .envs([("FD_OPERATOR", FOUNDER), ("FD_OPERATOR_PASSWORD", FOUNDER_PASSWORD)])
         .envs([("FD_NODES", link.split("/desk").next().unwrap()), ("FD_MARKUP", MARKUP)]);
@@ -48,7 +74,7 @@ async fn people_use_the_apps() {
     let taken = until("Stripe has taken the money", is_taken).await;
 
     drop(node);
-    let mut node = ServedNode::new();
+    let mut node = empty_server();
     node.start(&["--restore", keys.to_str().unwrap()]).await;
     let desk = node.by(&node.log_in().await);
     let order = desk.get("/v1/admin/orders").await.ok(200)["data"][0].take();
