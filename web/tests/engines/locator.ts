@@ -136,7 +136,9 @@ export class Locator {
 
   /** Waits for the element, which may be hidden, and calls `use` with it. */
   async evaluate<T>(use: (element: HTMLInputElement, value: string) => T, value = "") {
-    await this.#page.until(`${this}`, async () => ((await this.count()) ? undefined : "it is missing"));
+    await this.#page.until(`${this}`, async () =>
+      (await this.count()) ? undefined : "it is missing",
+    );
     return this.#one(use, value, (element) => element !== undefined);
   }
 

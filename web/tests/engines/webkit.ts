@@ -43,6 +43,7 @@ export class WebKitPage extends EventEmitter {
   readonly #options;
   readonly #ended = new AbortController();
   #commands = 0;
+  #isLoading = false;
   #timeoutMs = PATIENCE_MS;
   #url = "about:blank";
 
@@ -78,6 +79,8 @@ export class WebKitPage extends EventEmitter {
       const [, source, text] = /CONSOLE (\w+ )?ERROR:? (.*)/.exec(line) ?? [];
       // Unlike Safari, WebKitGTK is built without manifests.
       if (text === "Unrecognized Content-Security-Policy directive 'manifest-src'.") return;
+      // WebKit logs this for each request that is cancelled because its page is left.
+      if (this.#isLoading && text?.endsWith(" due to access control checks.")) return;
       if (source === "JS ") this.emit("pageerror", new Error(text));
       else if (text) this.emit("console", { type: () => "error", text: () => text });
     });
@@ -109,7 +112,9 @@ export class WebKitPage extends EventEmitter {
     let failure: string | undefined;
     const note = ({ value }: { value: string }) => (failure = value);
     this.on("load-failed", note);
+    this.#isLoading = true;
     await Promise.all([this.#next("load-finished"), this.#ask(command, ...values)]);
+    this.#isLoading = false;
     this.off("load-failed", note);
     if (failure) throw new Error(`${command} ${values}: ${failure}`);
     this.#url = await this.#ask("url");
