@@ -50,9 +50,6 @@ pub(super) fn verdict(case: &ParsedHistory<'_>) -> Verdict {
             last.insert(node, sight);
         }
         let (first, other) = *at.entry(sight.applied).or_insert((node, sight));
-        let differ = |one: &Option<String>, other: &Option<String>| {
-            one.is_some() && other.is_some() && one != other
-        };
         if differ(&sight.audit_head, &other.audit_head)
             || differ(&sight.state_hash, &other.state_hash)
         {
@@ -93,6 +90,11 @@ fn diverged_by_damaged_log(case: &ParsedHistory<'_>) -> Vec<Example> {
     diverged.collect()
 }
 
+/// Returns whether both hashes are known and different.
+fn differ(one: &Option<String>, other: &Option<String>) -> bool {
+    one.is_some() && other.is_some() && one != other
+}
+
 fn hash(hash: &Option<String>) -> &str {
     hash.as_deref().unwrap_or("unknown")
 }
@@ -103,6 +105,7 @@ pub fn check(sights: &[(u64, NodeProgress)]) -> Vec<Violation> {
     if others.is_empty() {
         return vec![Violation::Alone];
     }
+    let state_hash = sights.iter().find_map(|(_, sight)| sight.state_hash.clone());
     let mut violations = Vec::new();
     for (node, sight) in sights {
         let (node, applied) = (*node, sight.applied);
@@ -110,7 +113,7 @@ pub fn check(sights: &[(u64, NodeProgress)]) -> Vec<Violation> {
             violations.push(Violation::Headless { node });
         } else if applied != first.applied {
             violations.push(Violation::Apart { node, applied, first: first.applied });
-        } else if sight.audit_head != first.audit_head || sight.state_hash != first.state_hash {
+        } else if sight.audit_head != first.audit_head || differ(&sight.state_hash, &state_hash) {
             violations.push(Violation::Forked { node, applied });
         }
     }
@@ -161,20 +164,23 @@ mod tests {
 
     #[test]
     fn replicas_without_state_hash_are_not_checked() {
-        let rest = |hashes: [&str; 2]| {
+        let rest = |hashes: &[&str]| {
             let sight = |node: usize| {
                 let hash = hashes[node - 1];
                 format!(r#"reader@{node} info sight - {{"applied": 9, "audit_head": "aa"{hash}}}"#)
             };
-            history(&format!("phase evidence\n{}\n{}", sight(1), sight(2)))
+            let sights = Vec::from_iter((1..=hashes.len()).map(sight));
+            history(&format!("phase evidence\n{}", sights.join("\n")))
         };
         let verdict = |history: &History| {
             let findings = judge(history);
             findings.into_iter().find(|one| one.invariant == Invariant::I12).unwrap().verdict
         };
         let (one, other) = (r#", "state_hash": "f1""#, r#", "state_hash": "f2""#);
-        assert_eq!(verdict(&rest([one, one])), Verdict::Valid { checked: 2 });
-        assert!(matches!(verdict(&rest([one, other])), Verdict::Invalid { .. }));
-        assert!(matches!(verdict(&rest(["", ""])), Verdict::NotChecked { .. }));
+        assert_eq!(verdict(&rest(&[one, one])), Verdict::Valid { checked: 2 });
+        assert!(matches!(verdict(&rest(&[one, other])), Verdict::Invalid { .. }));
+        assert!(matches!(verdict(&rest(&["", ""])), Verdict::NotChecked { .. }));
+        assert!(matches!(verdict(&rest(&["", one, one])), Verdict::NotChecked { .. }));
+        assert!(matches!(verdict(&rest(&["", one, other])), Verdict::Invalid { .. }));
     }
 }

@@ -107,10 +107,10 @@ impl Run {
             let hash = Request::get("/v1/admin/cluster/hash", &self.scene.shop.operator);
             let urls = self.scene.urls();
             let url = urls.iter().find(|(id, _)| id == node).map(|(_, url)| url.clone());
-            // Nodes of an older release have no hash of their state.
-            if let Some(url) = url
-                && let HttpOutcome::Done { body, .. } = self.scene.asker.send(&url, &hash).await
-            {
+            if let Some(url) = url {
+                // The workload may have used up the operator's rate limit, so this needs retries.
+                let body = answered(self, &url, &hash).await;
+                let body = body.with_context(|| format!("the state hash of node {node}"))?;
                 sight.applied = body["applied"].as_u64().unwrap_or(sight.applied);
                 sight.state_hash = body["hash"].as_str().map(str::to_owned);
             }
