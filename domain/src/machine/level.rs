@@ -36,8 +36,10 @@ impl Level {
     pub const THREE: Self = Self(3);
     /// Feature level of release 0.4.
     pub const FOUR: Self = Self(4);
-    /// Feature level 5. It is not released, and takes every new command, field and rule.
+    /// Feature level of release 0.5.
     pub const FIVE: Self = Self(5);
+    /// Feature level 6. It is not released, and takes every new command, field and rule.
+    pub const SIX: Self = Self(6);
     /// The newest level that this program supports. The first use of the open level raises it.
     /// Until then, a city can go back to the last release.
     pub const NEWEST: Self = Self::FIVE;

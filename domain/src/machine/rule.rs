@@ -235,7 +235,7 @@ mod tests {
         let levels = Vec::from_iter(Rule::ALL.iter().map(|rule| rule.level()));
         assert!(levels.is_sorted(), "the rows are in the order of their levels");
         let count = |level| levels.iter().filter(|it| **it == level).count();
-        assert_eq!([1, 2, 3, 4].map(Level).map(count), [0, 25, 26, 28]);
+        assert_eq!([1, 2, 3, 4, 5].map(Level).map(count), [0, 25, 26, 28, 8]);
         assert!(levels.last() <= Some(&Level::NEWEST), "set `Level::NEWEST` to the open level");
     }
 }
