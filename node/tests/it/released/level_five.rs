@@ -1,4 +1,4 @@
-//! Commands, fields and rules that began with level 5. Each new one is sent here.
+//! Commands, fields and rules that began with level 5.
 
 use super::scene::{SAME, Scene, YES};
 use domain::account::{
