@@ -36,6 +36,7 @@ const WITH_REASON = ["map_refused", "service_refused"];
 /** Error codes that only one screen meets, each with the file that has its text or its dialog. */
 const OF_SCREENS: Record<string, string> = {
   credit_limit: "core/texts/shops/en.ts",
+  details_missing: "screens/money/xml-lack.ts",
   file_downloaded: "desk/money/run.tsx",
   gateway_silent: "core/texts/payouts/en.ts",
   link_ended: "core/texts/shops/en.ts",
