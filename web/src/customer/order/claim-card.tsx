@@ -29,7 +29,7 @@ export const ClaimCard = ({ claim, order }: { claim: Claim; order: Order }) => {
       <div class="side">
         <h2 class="grow">{t.find(`wrong_${kind}`) ?? kind}</h2>
         <Badge kind={hasFailed ? "warm" : (KINDS[state as keyof typeof KINDS] ?? "plain")}>
-          {hasFailed ? t("claim_is_contested") : (t.find(`claim_is_${state}`) ?? state)}
+          {hasFailed ? t("refund_failed") : (t.find(`claim_is_${state}`) ?? state)}
         </Badge>
       </div>
       {dishes && (

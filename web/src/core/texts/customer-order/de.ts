@@ -221,7 +221,7 @@ export const de: Translation<typeof en> = {
   claim_contested: "Das Restaurant widerspricht. Unser Support entscheidet.",
   claim_settled: "Sie erhalten eine Erstattung von {amount}.",
   claim_refund_failed:
-    "Ihre Erstattung ist fehlgeschlagen. Unser Support weiß Bescheid; eine neue Erstattung sehen Sie in der Bestellung.",
+    "Ihre Erstattung ist fehlgeschlagen. Wenn die Bestellung keine neue zeigt, wenden Sie sich an unseren Support.",
   claim_refused: "Dafür erhalten Sie keine Erstattung.",
   claim_is_open: "In Prüfung",
   claim_is_contested: "Beim Support",

@@ -224,7 +224,7 @@ export const en = {
   claim_contested: "The restaurant disagrees. Our support will decide.",
   claim_settled: "You get a refund of {amount}.",
   claim_refund_failed:
-    "Your refund has failed. Our support has been told; the order shows any new refund.",
+    "Your refund has failed. If the order shows no new one, contact our support.",
   claim_refused: "You get no refund for this.",
   claim_is_open: "In review",
   claim_is_contested: "With our support",

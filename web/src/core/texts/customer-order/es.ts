@@ -215,7 +215,7 @@ export const es: Translation<typeof en> = {
   claim_contested: "El restaurante no está de acuerdo. Decide nuestro equipo.",
   claim_settled: "Recibe un reembolso de {amount}.",
   claim_refund_failed:
-    "Su reembolso ha fallado. Nuestro soporte está avisado; verá cualquier nuevo reembolso en el pedido.",
+    "Su reembolso ha fallado. Si el pedido no muestra uno nuevo, contacte con nuestro soporte.",
   claim_refused: "No hay reembolso en este caso.",
   claim_is_open: "En revisión",
   claim_is_contested: "Con nuestro equipo",

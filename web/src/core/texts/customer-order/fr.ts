@@ -219,7 +219,7 @@ export const fr: Translation<typeof en> = {
   claim_contested: "Le restaurant n’est pas d’accord. Notre équipe tranche.",
   claim_settled: "Vous recevez un remboursement de {amount}.",
   claim_refund_failed:
-    "Votre remboursement a échoué. Notre assistance est prévenue ; tout nouveau remboursement figure dans la commande.",
+    "Votre remboursement a échoué. Si la commande n’en indique pas de nouveau, contactez notre assistance.",
   claim_refused: "Il n’y a pas de remboursement.",
   claim_is_open: "En cours",
   claim_is_contested: "Chez notre équipe",

@@ -215,7 +215,7 @@ export const pt: Translation<typeof en> = {
   claim_contested: "O restaurante não concorda. A nossa equipa decide.",
   claim_settled: "Recebe um reembolso de {amount}.",
   claim_refund_failed:
-    "O seu reembolso falhou. O nosso apoio foi avisado; um novo reembolso aparece na encomenda.",
+    "O seu reembolso falhou. Se a encomenda não mostrar um novo, contacte o nosso apoio.",
   claim_refused: "Neste caso não há reembolso.",
   claim_is_open: "Em análise",
   claim_is_contested: "Com a nossa equipa",
