@@ -201,3 +201,27 @@ test("closed dialog returns the focus, unless a field has taken it", { skip }, a
   });
   assert.equal(await focused.getAttribute("type"), "search");
 });
+
+test("complaint whose refund has failed tells the customer what to do", { skip }, async (t) => {
+  const { open, context } = await openApps(t, [still()], { serviceWorkers: "block" });
+  const page = await open("/app/");
+  await returns(page);
+  await page.getByRole("link", { name: /2 dishes are in your basket/ }).click();
+  await page.getByRole("button", { name: /^Order and pay ·/ }).click();
+  await page.getByText(/^Order K7P/).waitFor();
+
+  const [amount, made_at] = [{ amount: 650, currency: "EUR" }, new Date().toISOString()];
+  const refund = { refund_id: "a", amount, made_at };
+  await context.route("**/v1/order/ord_*", async (route) => {
+    const order = await (await route.fetch()).json();
+    const refunds = [{ ...refund, state: "failed" }];
+    await route.fulfill({ json: { ...order, state: "completed", revision: 99, refunds } });
+  });
+  const claim = { ...refund, claim_id: "c", state: "settled", kind: "late", lines: [] };
+  await context.route("**/v1/order/*/claims", (route) => route.fulfill({ json: [claim] }));
+  await page.goto(`${page.url()}/help`);
+  // Not every level makes a task of it, so the card must not say that support knows.
+  const card = page.locator("section.card", { hasText: "Your refund has failed" });
+  await card.getByText(/If the order shows no new one, contact our support/).waitFor();
+  await card.getByText("Failed", { exact: true }).waitFor();
+});
