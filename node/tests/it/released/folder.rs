@@ -84,6 +84,14 @@ pub(super) fn config(dir: &Path) -> Config {
     Config::parse(&std::fs::read_to_string(dir.join("node.toml")).unwrap(), dir).unwrap()
 }
 
+/// Waits until a data folder can be opened. Tasks that are still ending keep it for a moment.
+pub(super) async fn until_free(data: &Path) {
+    until("the data folder is free", async || {
+        storage::open(data, &storage::Settings::default()).ok().map(drop)
+    })
+    .await;
+}
+
 /// A node that runs on the data of a released version.
 pub(super) struct ReleasedNode {
     pub(super) node: Node,
@@ -146,12 +154,7 @@ impl ReleasedNode {
     pub(super) async fn stop(self) -> TempDir {
         drop(self.registration);
         self.node.stop().await;
-        let data = self.dir.path().join("data");
-        // Tasks that are still ending keep the databases open for a moment.
-        until("the data folder is free", async || {
-            storage::open(&data, &storage::Settings::default()).ok().map(drop)
-        })
-        .await;
+        until_free(&self.dir.path().join("data")).await;
         self.dir
     }
 

@@ -67,6 +67,7 @@ async fn data_folder_of_this_release_is_written() {
 
     let dir = found_by_link(dir).await;
     let LoggedStory { half, end, hashes, levels } = tell_story(&data).await;
+    super::folder::until_free(&data).await;
     let opened = ReleasedNode::start(dir, end.0, &people::founder()).await;
     let lived = people::live(&opened).await;
     rest(opened.node.city()).await;
