@@ -233,7 +233,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn node_version_must_be_at_least_20() {
+    fn node_version_must_be_at_least_26() {
         assert!(is_new_enough("v26.1.0") && is_new_enough("v28.0.0"));
         assert!(!is_new_enough("v24.19.0") && !is_new_enough("") && !is_new_enough("26"));
     }
