@@ -48,6 +48,9 @@ pub struct Note {
     pub leader: Option<u64>,
     /// Number of the city that is down or cut off. `None` for other faults.
     pub city: Option<u16>,
+    /// Nanoseconds that it took to cause the fault. It may have had an effect that long before its
+    /// first line.
+    pub setup_ns: u64,
 }
 
 /// All faults, in the order in which they began.

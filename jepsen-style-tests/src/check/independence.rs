@@ -18,7 +18,11 @@ pub(super) fn verdict(case: &ParsedHistory<'_>) -> Verdict {
         let faults: Vec<_> = case.spans.iter().filter(overlaps).collect();
         // A run without any fault is the control, in which every request counts.
         let between_faults = faults.is_empty() && !case.spans.is_empty();
-        if between_faults || faults.iter().any(|span| is_in_the_way(span, one)) {
+        let may_have_hit = |span: &FaultSpan<'_>| {
+            let overlaps = span.from <= heard.t + span.note.setup_ns && one.asked.t <= span.to;
+            overlaps && is_in_the_way(span, one)
+        };
+        if between_faults || case.spans.iter().any(may_have_hit) {
             continue;
         }
         checked += 1;
@@ -89,6 +93,25 @@ mod tests {
             let verdict = during(fault, city, directory, "rejected");
             assert!(matches!(verdict, Verdict::NotChecked { .. }), "{fault}");
         }
+    }
+
+    #[test]
+    fn request_that_fails_while_its_own_city_is_being_stopped_is_not_judged() {
+        let failing_at = |ms: u64, stopped: u16| {
+            judged(&format!(
+                r#"
+                1000ms begin city_cut {{"fault": 1, "city": 1}}
+                1500ms 1 invoke at_home ana {{"city": 2}}
+                2000ms end city_cut {{"fault": 1}}
+                {ms}ms 1 unknown at_home ana
+                3000ms begin city_down {{"fault": 2, "city": {stopped}, "setup_ns": 200000000}}
+                4000ms end city_down {{"fault": 2}}
+                "#
+            ))
+        };
+        assert!(matches!(failing_at(2900, 2), Verdict::NotChecked { .. }));
+        assert!(matches!(failing_at(2700, 2), Verdict::Invalid { total: 1, .. }));
+        assert!(matches!(failing_at(2900, 1), Verdict::Invalid { total: 1, .. }));
     }
 
     #[test]

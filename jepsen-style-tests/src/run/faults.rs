@@ -37,8 +37,10 @@ impl Run {
             for fault in step.faults {
                 number += 1;
                 (self.say)(&format!("fault {number}: {fault:?}"));
+                let began = Instant::now();
                 let details = self.world.begin(&fault).await;
-                let details = details.with_context(|| format!("fault {number}"))?;
+                let mut details = details.with_context(|| format!("fault {number}"))?;
+                details["setup_ns"] = json!(began.elapsed().as_nanos());
                 self.note(number, &fault, "begin", details, Value::Null);
                 begun.push((number, fault));
             }
