@@ -51,9 +51,14 @@ test("filter comes back at the login after the browser has deleted it", { skip }
   await choose(["peanuts"]);
   assert.deepEqual(await saved(() => returns(page)), ["peanuts"]);
 
+  // The app must be closed meanwhile, or it may store its filter again.
+  const app = page.url();
+  await context.route("**/away", (route) => route.fulfill({ contentType: "text/html", body: "" }));
+  await page.goto(new URL("/away", app).href);
   await page.evaluate(() => localStorage.clear());
   await choose(["fish"]);
-  assert.deepEqual(await saved(() => returns(page)), ["fish", "peanuts"]);
+  await returns(page);
+  assert.deepEqual(await saved(() => page.goto(app)), ["fish", "peanuts"]);
   await page.getByText("Filter from your account").first().waitFor();
 
   const box = (tab: Page, name: string) => tab.getByRole("checkbox", { name, exact: true });
