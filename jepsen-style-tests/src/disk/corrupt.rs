@@ -3,16 +3,19 @@
 
 use crate::nemesis::{Damage, Store};
 use crate::random::Random;
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
 use serde::Serialize;
 use std::fs::{self, File};
 use std::io;
 use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 /// Size in bytes of a block that is zeroed to simulate a lost write. A disk that lost a write
 /// returns the block's old content, which is zeros at first.
 const BLOCK: u64 = 4_096;
+/// Time without a change of the tables after which no compaction is assumed to run.
+const REST: Duration = Duration::from_secs(1);
 
 /// A damaged range in a file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -25,6 +28,22 @@ pub struct DamagedRange {
     pub offset: u64,
     /// Length of the damage in bytes.
     pub bytes: u64,
+}
+
+/// Waits until the tables of a running node stay the same. A node that is killed in a compaction
+/// leaves tables that it never reads again, so damage to them would be no fault.
+///
+/// # Errors
+/// If they keep changing.
+pub async fn until_tables_rest(data: &Path) -> Result<()> {
+    for _ in 0..20 {
+        let before = files(data, Store::Table);
+        tokio::time::sleep(REST).await;
+        if files(data, Store::Table) == before {
+            return Ok(());
+        }
+    }
+    bail!("the tables in {} keep changing", data.display())
 }
 
 /// Damages the largest file of this kind in `data`.
@@ -138,6 +157,20 @@ mod tests {
                 assert_ne!(fs::read(hurt.join("000009.sst")).expect("a file"), whole);
             }
         }
+    }
+
+    #[tokio::test]
+    async fn table_that_a_compaction_removes_is_not_damaged() {
+        let dir = tempfile::tempdir().expect("a folder");
+        let [old, new] = ["000009.sst", "000010.sst"].map(|name| dir.path().join(name));
+        fs::write(&old, [7; 2_000]).expect("a file");
+        fs::write(&new, [7; 1_000]).expect("a file");
+        let damage = async {
+            until_tables_rest(dir.path()).await.expect("rest");
+            wound(dir.path(), Store::Table, Damage::Flip, &mut Random::new(3)).expect("a wound")
+        };
+        let (wound, ()) = tokio::join!(damage, async { fs::remove_file(&old).expect("it goes") });
+        assert_eq!(wound.file, Path::new("000010.sst"));
     }
 
     #[test]

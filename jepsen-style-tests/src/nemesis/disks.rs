@@ -139,6 +139,13 @@ impl Testbed {
                 };
                 seen.insert("calls".to_owned(), json!(calls));
             }
+            // A write may have failed at the last moment. The node then needs time to stop.
+            if disk == Disk::Full
+                && ended.is_none()
+                && self.cluster.process(*id)?.last_words().contains(NO_SPACE)
+            {
+                let _ = self.wait_ended(*id, STOPS_WITHIN).await;
+            }
             // A node that stops gives back the space that it had reserved.
             let was_stopped =
                 ended.is_some() && self.cluster.process(*id)?.last_words().contains(NO_SPACE);
@@ -174,8 +181,11 @@ impl Testbed {
                 // A new cluster has no snapshots and tables yet.
                 self.cluster.snapshot(*id).await?;
             }
-            self.kill(&[*id]).await?;
             let data = self.cluster.data_dir(*id)?;
+            if store == Store::Table {
+                corrupt::until_tables_rest(&data).await?;
+            }
+            self.kill(&[*id]).await?;
             wounds.insert(*id, corrupt::wound(&data, store, damage, &mut self.random)?);
             self.cluster.restart(*id)?;
         }
