@@ -12,7 +12,7 @@ use domain::mutant::{Mutant, is_planted};
 use std::fs::{self, File};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 const POINTER: &str = "CURRENT_STATE";
 const POINTER_BEING_WRITTEN: &str = "CURRENT_STATE.tmp";
@@ -24,6 +24,7 @@ pub(crate) struct LiveState {
     root: PathBuf,
     disk: Disk,
     cached_records: usize,
+    damage: OnceLock<String>,
 }
 
 impl std::fmt::Debug for LiveState {
@@ -56,7 +57,7 @@ impl LiveState {
         let state = State::open(&dir, false, &disk, cached_records)?;
         remove_others(root, &name).map_err(Error::io("remove old states"))?;
         let committed = ArcSwap::from_pointee(CommittedState::capture(Arc::new(state), None));
-        Ok(Self { committed, root: root.to_owned(), disk, cached_records })
+        Ok(Self { committed, root: root.to_owned(), disk, cached_records, damage: OnceLock::new() })
     }
 
     /// Returns the state that is in use. Load it once for each request, since it can be replaced.
@@ -72,6 +73,19 @@ impl LiveState {
     /// Shows the current rows of `state` to all later readers. Only the writer may call this.
     pub(crate) fn publish(&self, state: Arc<State>, recent: Option<RecentEvents>) {
         self.committed.store(Arc::new(CommittedState::capture(state, recent)));
+    }
+
+    /// Returns the first damage that a read has found in this state or in one that it has replaced,
+    /// since both are on the same disk.
+    pub(crate) fn damage(&self) -> Option<&str> {
+        self.keep_damage();
+        self.damage.get().map(String::as_str)
+    }
+
+    fn keep_damage(&self) {
+        if let Some(found) = self.state().engine().damage() {
+            self.damage.get_or_init(|| found.to_owned());
+        }
     }
 
     pub(crate) fn root(&self) -> &Path {
@@ -97,6 +111,7 @@ impl LiveState {
             }
         };
         point_to(&self.root, &name).map_err(Error::io(DOING))?;
+        self.keep_damage();
         self.state().supersede();
         self.publish(Arc::new(state), None);
         Ok(())

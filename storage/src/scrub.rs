@@ -77,11 +77,11 @@ impl Writer {
         Ok(())
     }
 
-    /// Returns the first damage that any read of the log or the current state has found: changed
-    /// bytes or an unreadable place. Contains the file if it is known.
+    /// Returns the first damage that any read of the log or a state has found: changed bytes
+    /// or an unreadable place. Contains the file if it is known.
     pub fn damage(&self) -> Option<String> {
         let of_log = self.log.engine().damage().map(str::to_owned);
-        of_log.or_else(|| self.reader.live.state().engine().damage().map(str::to_owned))
+        of_log.or_else(|| self.reader.live.damage().map(str::to_owned))
     }
 }
 
@@ -150,6 +150,22 @@ mod tests {
         assert!(matches!(everything(&writer), Err(Error::Corrupt { .. })));
         assert!(writer.damage().is_some());
         assert!(reader.view().fingerprint().is_err());
+    }
+
+    #[test]
+    fn damage_stays_known_after_a_snapshot_has_replaced_the_state() {
+        let [dir, other] = [(); 2].map(|()| tempfile::tempdir().unwrap());
+        let snapshot = other.path().join("snapshot");
+        let (sender, _reader) = open(&other.path().join("data"), &Settings::default()).unwrap();
+        sender.checkpoint(&snapshot).unwrap();
+        fill(dir.path());
+        let file = fs::File::options().write(true).open(largest_table(dir.path())).unwrap();
+        file.write_all_at(&[0; 4_096], file.metadata().unwrap().len() / 2).unwrap();
+        let (writer, _reader) = open(dir.path(), &Settings::default()).unwrap();
+        assert!(everything(&writer).is_err());
+        writer.install(&snapshot).unwrap();
+        assert!(everything(&writer).is_ok(), "the new state is intact");
+        assert!(writer.damage().is_some_and(|damage| damage.contains("corrupt")));
     }
 
     #[test]
