@@ -109,7 +109,7 @@ impl Testbed {
                 && self.meets_disk_fault(*id, before).await?;
             // The disk is still broken here. A node that got an error is stopping, and a node that
             // wrote nothing did not notice.
-            let ended = match disk {
+            let mut ended = match disk {
                 Disk::Torn => Some(self.wait_ended(*id, TEARS_WITHIN).await?),
                 Disk::Full | Disk::Broken => self.wait_ended(*id, STOPS_WITHIN).await.ok(),
                 Disk::Slow { .. } => None,
@@ -144,7 +144,7 @@ impl Testbed {
                 && ended.is_none()
                 && self.cluster.process(*id)?.last_words().contains(NO_SPACE)
             {
-                let _ = self.wait_ended(*id, STOPS_WITHIN).await;
+                ended = self.wait_ended(*id, STOPS_WITHIN).await.ok();
             }
             // A node that stops gives back the space that it had reserved.
             let was_stopped =
