@@ -3,22 +3,21 @@
 use anyhow::{Context, Result, ensure};
 use std::path::PathBuf;
 use std::process::Stdio;
-use std::sync::OnceLock;
+use std::sync::{PoisonError, RwLock};
 
-/// Sets another `fdnode` program for all clusters of this process. Only the first call has an
-/// effect.
+/// Sets another `fdnode` program for all later clusters of this process.
 pub fn use_fdnode(program: PathBuf) {
-    let _ = FDNODE.set(program);
+    *FDNODE.write().unwrap_or_else(PoisonError::into_inner) = Some(program);
 }
 
-static FDNODE: OnceLock<PathBuf> = OnceLock::new();
+static FDNODE: RwLock<Option<PathBuf>> = RwLock::new(None);
 
 /// Path of `fdnode`.
 ///
 /// # Errors
 /// If it is not built.
 pub fn fdnode() -> Result<PathBuf> {
-    match FDNODE.get() {
+    match &*FDNODE.read().unwrap_or_else(PoisonError::into_inner) {
         Some(program) => Ok(program.clone()),
         None => built("fdnode"),
     }

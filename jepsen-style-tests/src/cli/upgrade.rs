@@ -3,7 +3,7 @@
 use super::{print, say};
 use crate::cluster::{ClusterSetup, Release};
 use crate::drill::{DrillLoad, DrillRun};
-use crate::programs::use_fdnode;
+use crate::programs::{fdnode, use_fdnode};
 use anyhow::Result;
 use clap::Args;
 use std::path::PathBuf;
@@ -27,7 +27,7 @@ pub(super) async fn upgrade(options: Options) -> Result<u8> {
     let program = std::path::absolute(from.join("fdnode"))?;
     anyhow::ensure!(program.is_file(), "no fdnode found in {}", from.display());
     let old = Release { fdnode: program.clone(), newest_level: None };
-    let new = Release::built(None)?;
+    let new = Release { fdnode: fdnode()?, newest_level: None };
     use_fdnode(program);
     std::fs::create_dir_all(&out)?;
     let out = out.canonicalize()?;
