@@ -202,6 +202,7 @@ pub(crate) fn found_and_lead(
         }
     });
     keep_cold(parts, tasks, stop);
+    spawn(tasks, crate::cleanup::run(city.clone(), parts.clock.clone(), stop.clone()));
     spawn(tasks, backup.clone().run(stop.clone()));
     spawn(tasks, bootstrap(city, settings::founders(config), backup, stop.clone()));
     Ok(())

@@ -43,6 +43,7 @@ mod background;
 pub mod backup;
 mod catch_up;
 mod certificates;
+mod cleanup;
 mod cold;
 pub mod contract;
 mod disks;

@@ -72,7 +72,6 @@ pub struct Node {
     progress: DerivedProgress,
     /// Signal that the node was built with other values than its city has.
     outdated: CancellationToken,
-    cold: ColdStorage,
     pub(crate) parts: SharedParts,
     /// Clock of a test, and the threads on which requests and tasks follow it.
     given: Option<(GivenClock, Threads)>,
@@ -133,7 +132,7 @@ impl Node {
     ) -> anyhow::Result<Self> {
         let (room, https) = (settings::room(&config)?, settings::https(&config)?);
         let (city_key, keys, passwords, found) = read_secrets(&config, hashing).await?;
-        let (writer, reader, vault) = open_data(&config, &keys)?;
+        let (writer, reader, vault) = open_data(&config, &city_key, &keys)?;
         let ((check, setup), map) = (adopt(&mut config, &reader, &keys)?, CityMap::of(&config)?);
         let (tokens, metrics) = (settings::tokens(&config, &keys)?, Metrics::new());
         let (cities, recent) = (OtherCities::of(&config, &tokens, &metrics)?, reader.recent());
@@ -203,7 +202,7 @@ impl Node {
         threads: [Threads; 2],
         stop: CancellationToken,
     ) -> Self {
-        let (city, cold) = (parts.city.clone(), parts.cold.clone());
+        let city = parts.city.clone();
         let (progress, outdated) = (DerivedProgress::of(parts), parts.settings.outdated.clone());
         Self {
             city,
@@ -213,7 +212,6 @@ impl Node {
             threads,
             progress,
             outdated,
-            cold,
             parts: SharedParts(parts.clone()),
             given: None,
         }
@@ -278,13 +276,14 @@ impl Node {
     /// Stops the node: hands leadership over to another node, waits for running requests and closes
     /// the database.
     pub async fn stop(self) {
-        let Self { city, stop, tasks, threads: [log, long_reads], cold, given, .. } = self;
+        let Self { city, stop, tasks, threads: [log, long_reads], given, .. } = self;
+        let reader = self.parts.0.reader.clone();
         drop(self.parts);
         stop.cancel();
         // Another node becomes the leader while requests end.
         city.shutdown().await;
-        cold.end_compaction();
-        drop(cold);
+        reader.end_compactions();
+        drop(reader);
         tasks.close();
         if tokio::time::timeout(DRAIN, tasks.wait()).await.is_err() {
             tracing::warn!("some tasks did not stop in time");
@@ -314,11 +313,11 @@ async fn start_log(
 }
 
 /// Opens the database. Returns its only writer, and a reader that can be cloned.
-fn store(config: &Config) -> anyhow::Result<(storage::Writer, Reader)> {
+fn store(config: &Config, city_key: &[u8; 32]) -> anyhow::Result<(storage::Writer, Reader)> {
     let dir = &config.node.data_dir;
     backup::check_complete(dir)?;
     let buffer_bytes = config.node.memory().scaled(storage::BUFFER_BYTES);
-    storage::open_with_buffers(dir, &settings::storage(config), buffer_bytes)
+    storage::open_with_buffers(dir, &settings::storage(config, city_key), buffer_bytes)
         .with_context(|| format!("opening {}", dir.display()))
 }
 
@@ -337,8 +336,13 @@ async fn read_secrets(
 
 /// Opens the database and the encryption keys of people, which are stored in a file beside it.
 /// Fails if the configured secrets cannot decrypt them.
-fn open_data(config: &Config, keys: &CityKeys) -> anyhow::Result<(storage::Writer, Reader, Vault)> {
-    let ((writer, reader), file) = (store(config)?, settings::vault_file(config));
+fn open_data(
+    config: &Config,
+    city_key: &[u8; 32],
+    keys: &CityKeys,
+) -> anyhow::Result<(storage::Writer, Reader, Vault)> {
+    let (writer, reader) = store(config, city_key)?;
+    let file = settings::vault_file(config);
     let people = People::open(&file, &settings::vault_keys(config, keys)?, reader.clone())
         .with_context(|| format!("opening {}", file.display()))?;
     key_check::before_start(keys, &people, &reader)?;

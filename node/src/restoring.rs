@@ -4,7 +4,7 @@
 use crate::backup::{FromBackup, RestoreReport, from_node, from_snapshot};
 use anyhow::Context;
 use clap::Args;
-use cluster_config::Config;
+use cluster_config::{Config, KeySource};
 use domain::time::Timestamp;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -58,6 +58,10 @@ pub struct Restore {
     /// Data folder of the stopped node (`node.data_dir`). It is changed in place.
     #[arg(long, value_name = "DIR", conflicts_with_all = ["from", "to", "at", "index"])]
     from_node: Option<PathBuf>,
+    /// Key that decrypts the folder, as in `secrets.city_key`: a file, env:NAME or run:PROGRAM. Without
+    /// it, the one of --config, or of the city's folder that contains the data folder.
+    #[arg(long, value_name = "FILE", requires = "from_node")]
+    city_key: Option<KeySource>,
     /// Has no effect: every restored city is closed.
     #[arg(long = "closed", id = "closed", requires = "from_node", hide = true)]
     _closed: bool,
@@ -107,7 +111,7 @@ impl Restore {
         }
         let Some(dir) = &self.from_node else { return self.run_from_backup().await };
         let config = self.config.is_some().then(|| self.config()).transpose()?;
-        let report = from_node(dir, config.as_ref()).await?;
+        let report = from_node(dir, config.as_ref(), self.city_key).await?;
         write!(io::stdout().lock(), "{report}").context("writing to stdout")
     }
 

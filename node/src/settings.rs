@@ -228,9 +228,15 @@ pub(crate) fn webhooks(config: &Config) -> Sender {
     Sender::new(of.plain_on_loopback, Duration::from_secs(of.answer_within_s))
 }
 
-pub(crate) fn storage(config: &Config) -> storage::Settings {
+/// Reads `secrets.city_key`, and derives the key of the databases.
+pub(crate) fn storage_key(source: &cluster_config::KeySource) -> anyhow::Result<storage::Key> {
+    Ok(storage::Key::of_city(&secrets::city_key(source)?))
+}
+
+pub(crate) fn storage(config: &Config, city_key: &[u8; 32]) -> storage::Settings {
     let sizes = config.storage.within(config.node.memory());
     storage::Settings {
+        key: storage::Key::of_city(city_key),
         block_cache_bytes: sizes.block_cache_mib << 20,
         cached_records: sizes.cached_records,
     }

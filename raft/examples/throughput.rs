@@ -25,7 +25,7 @@ async fn main() -> Result<(), Box<dyn Error>> {
     let mut cities = Vec::new();
     for m in &members {
         let dir = root.path().join(m.id.to_string());
-        let (writer, _) = storage::open(&dir, &storage::Settings::default())?;
+        let (writer, _) = storage::open(&dir, &storage::Settings::for_tests())?;
         cities.push(CityHandle::start(settings(m), writer).await?);
     }
     cities[0].bootstrap(members).await?;

@@ -17,6 +17,9 @@ pub struct Route {
     /// and backups contain none.
     #[prost(fixed64, tag = "5")]
     pub founding: u64,
+    /// Id of the key that encrypts the caller's databases. 0 from releases before 0.6.
+    #[prost(fixed64, tag = "6")]
+    pub key: u64,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct LogId {

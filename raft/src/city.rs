@@ -92,6 +92,8 @@ pub(crate) struct Node {
     pub(crate) changing: tokio::sync::Mutex<()>,
     /// Allows one incoming snapshot at a time.
     pub(crate) receiving: tokio::sync::Mutex<()>,
+    /// Cause of the last failure of a cleanup that is overdue.
+    pub(crate) cleanup_failure: Mutex<Option<String>>,
     tasks: Mutex<Vec<AbortHandle>>,
 }
 
@@ -164,6 +166,7 @@ impl CityHandle {
             reads,
             changing: tokio::sync::Mutex::default(),
             receiving: tokio::sync::Mutex::default(),
+            cleanup_failure: Mutex::default(),
             tasks: Mutex::default(),
             settings,
         });

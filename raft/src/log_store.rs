@@ -6,6 +6,7 @@ use crate::settings::{APPEND_BYTES, TAIL_BYTES};
 use crate::types::{Entry, LogId, TypeConfig, Vote};
 use crate::{wire, world};
 use domain::mutant::{Mutant, is_planted};
+use domain::{Command, Rule};
 use openraft::entry::RaftEntry;
 use openraft::raft::AppendEntriesRequest;
 use openraft::storage::{IOFlushed, LogState, RaftLogStorage};
@@ -22,6 +23,8 @@ use storage::LogDb;
 const TAIL_ENTRIES_AT_OPEN: usize = 1024;
 /// Approximate memory of an entry in addition to its command, in bytes.
 const ENTRY_OVERHEAD: usize = 128;
+/// Size above which a proposal is no `RaiseLevel`, in bytes.
+const RAISE_BYTES: usize = 512;
 
 const VOTE: &str = "vote";
 const PURGED: &str = "purged";
@@ -232,6 +235,9 @@ impl RaftLogStorage<TypeConfig> for LogStore {
         I::IntoIter: OptionalSend,
     {
         let entries: Vec<Entry> = entries.into_iter().collect();
+        if !self.shared.db.is_encrypted() && entries.iter().any(begins_encryption) {
+            self.shared.db.begin_encryption();
+        }
         let encode = |e: &Entry| (e.index(), wire::to_bytes(&wire::entry(e)));
         self.shared.db.append(entries.iter().map(encode).collect()).await?;
         {
@@ -258,6 +264,17 @@ impl RaftLogStorage<TypeConfig> for LogStore {
         self.shared.tail.write().purge_to(upto.index());
         Ok(())
     }
+}
+
+/// Returns true for the entry that raises the level to that of encrypted storage. A node that
+/// catches up stores the entries after it before it applies this one.
+fn begins_encryption(entry: &Entry) -> bool {
+    let EntryPayload::Normal(command) = &entry.payload else { return false };
+    if command.proposal.len() > RAISE_BYTES {
+        return false;
+    }
+    let command = storage::codec::decode_proposal(&command.proposal).map(|it| it.command);
+    matches!(command, Ok(Command::RaiseLevel(raise)) if raise.to.has(Rule::EncryptedStorage))
 }
 
 /// Returns the last vote stored on this disk: term and node.
@@ -388,7 +405,7 @@ mod tests {
     async fn no_entries_are_sent_to_a_peer_that_needs_ones_already_removed_from_the_log() {
         let dir = tempfile::tempdir().expect("a directory");
         let (writer, _reader) =
-            storage::open(dir.path(), &storage::Settings::default()).expect("a store");
+            storage::open(dir.path(), &storage::Settings::for_tests()).expect("a store");
         let mut log = LogStore::open(writer.log()).expect("a log");
         let bytes = |index| (index, wire::to_bytes(&wire::entry(&entry(index))));
         log.shared.db.append((0..20).map(bytes).collect()).await.expect("appended");

@@ -48,7 +48,7 @@ async fn restarted_follower() -> (TempDir, CityHandle) {
         founds: false,
     };
     let dir = tempfile::tempdir().unwrap();
-    let (writer, _) = storage::open(dir.path(), &storage::Settings::default()).unwrap();
+    let (writer, _) = storage::open(dir.path(), &storage::Settings::for_tests()).unwrap();
     Folder::open(writer.data_dir(), &settings, true).unwrap();
     LogStore::open(writer.log()).unwrap().save_vote(&leader()).await.unwrap();
     let start = tokio::time::timeout(Duration::from_secs(60), CityHandle::start(settings, writer));

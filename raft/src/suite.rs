@@ -27,7 +27,7 @@ struct OnRocks;
 
 impl StoreBuilder<TypeConfig, LogStore, StateMachine, TempDir> for OnRocks {
     async fn build(&self) -> Result<Stores, StorageError<TypeConfig>> {
-        Ok(stores(|dir| storage::open(dir, &Settings::default()).unwrap().0))
+        Ok(stores(|dir| storage::open(dir, &Settings::for_tests()).unwrap().0))
     }
 }
 
@@ -36,7 +36,7 @@ struct InMemory;
 impl StoreBuilder<TypeConfig, LogStore, StateMachine, TempDir> for InMemory {
     async fn build(&self) -> Result<Stores, StorageError<TypeConfig>> {
         let disk = MemoryDisk::new(1);
-        let few = Settings { block_cache_bytes: 0, cached_records: 100 };
+        let few = Settings { block_cache_bytes: 0, cached_records: 100, ..Settings::for_tests() };
         Ok(stores(|dir| storage::open_in_memory(&disk, dir, &few).unwrap().0))
     }
 }

@@ -63,7 +63,7 @@ fn dish_id(number: u8) -> DishId {
 impl ApplyBench {
     fn new() -> Self {
         let dir = tempfile::tempdir().unwrap();
-        let (writer, _reader) = storage::open(dir.path(), &Settings::default()).unwrap();
+        let (writer, _reader) = storage::open(dir.path(), &Settings::for_tests()).unwrap();
         let session_id = SessionId([1; 16]);
         let proposal = Proposal {
             actor: Actor::System,

@@ -21,7 +21,7 @@ async fn append(log: &LogDb, first: u64, count: u64) {
 
 fn durable(c: &mut Criterion) {
     let (runtime, dir) = (Runtime::new().unwrap(), tempfile::tempdir().unwrap());
-    let (writer, _reader) = storage::open(dir.path(), &Settings::default()).unwrap();
+    let (writer, _reader) = storage::open(dir.path(), &Settings::for_tests()).unwrap();
     let (log, mut next) = (writer.log(), 0);
     let mut group = c.benchmark_group("durable");
     for count in [1, 64] {

@@ -216,7 +216,7 @@ fn coupon() -> Coupon {
 impl PlaceBench {
     fn new() -> Self {
         let dir = tempfile::tempdir().unwrap();
-        let (writer, _reader) = storage::open(dir.path(), &Settings::default()).unwrap();
+        let (writer, _reader) = storage::open(dir.path(), &Settings::for_tests()).unwrap();
         let mut city = Self { writer, index: 0, random: Pcg64::seed_from_u64(1), _dir: dir };
         city.put(vec![Write::City(samples::city().into()), Write::Coupon(coupon().into())]);
         for first in (0..CUSTOMERS).step_by(2_000) {

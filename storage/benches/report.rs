@@ -82,7 +82,7 @@ fn report(c: &mut Criterion) {
     let (mut order, proposal) = one_order();
     for restaurants in [100, 300, 1_000] {
         let dir = tempfile::tempdir().unwrap();
-        let (writer, reader) = storage::open(dir.path(), &Settings::default()).unwrap();
+        let (writer, reader) = storage::open(dir.path(), &Settings::for_tests()).unwrap();
         for (index, writes) in (1..).zip(writes(restaurants, &mut order).chunks(10_000)) {
             let verdict = Verdict::Yes { changed: true, index };
             let outcome = Outcome { verdict, writes: writes.to_vec(), events: Vec::new() };

@@ -71,6 +71,9 @@ impl Column {
         Self::Meta,
     ];
 
+    /// Columns of the raft log.
+    pub(crate) const OF_LOG: [Self; 2] = [Self::Log, Self::LogMeta];
+
     pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Orders => "orders",
@@ -245,7 +248,7 @@ mod tests {
         let names = Column::ALL.map(Column::name).join(" ");
         expect_test::expect!["orders accounts menus quotes images index queues feed audit meta"]
             .assert_eq(&names);
-        let of_log = [Column::Log, Column::LogMeta];
+        let of_log = Column::OF_LOG;
         assert_eq!(of_log.map(Column::name), ["log", "meta"]);
         let all = Column::ALL.into_iter().chain(of_log).map(|column| column as usize);
         assert!(all.eq(0..Column::COUNT), "each has a place of its own");

@@ -232,6 +232,7 @@ impl Batch {
         assert!(is_current, "the state changed after this batch began");
         self.encode_pending()?;
         let recent = self.recent_events()?;
+        self.state.follow_level(self.overlay.level.get(&self.state, ())?.as_deref());
         let Self { state, mut overlay, deadlines, mut store, audit_head, live, .. } = self;
         store.rows.put(Column::Meta, meta::AUDIT_HEAD, audit_head.0);
         store.deadlines(&deadlines);

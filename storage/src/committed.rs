@@ -1,7 +1,7 @@
 //! The state after one commit. All readers share it until the next commit has finished, so a view
 //! costs no call of the database, and can always use the cache of records.
 
-use crate::engine::EngineSnapshot;
+use crate::engine::DatabaseSnapshot;
 use crate::recent_events::RecentEvents;
 use crate::state::State;
 use std::sync::Arc;
@@ -11,7 +11,7 @@ self_cell::self_cell!(
     struct OwnedSnapshot {
         owner: Arc<State>,
         #[covariant]
-        dependent: EngineSnapshot,
+        dependent: DatabaseSnapshot,
     }
 );
 
@@ -28,14 +28,14 @@ impl CommittedState {
     /// Captures the current rows. Only the writer may call this, between two commits.
     pub(crate) fn capture(state: Arc<State>, recent: Option<RecentEvents>) -> Self {
         let version = state.version();
-        Self { rows: OwnedSnapshot::new(state, |state| state.engine().moment()), version, recent }
+        Self { rows: OwnedSnapshot::new(state, |state| state.database().moment()), version, recent }
     }
 
     pub(crate) fn state(&self) -> &Arc<State> {
         self.rows.borrow_owner()
     }
 
-    pub(crate) fn moment(&self) -> &EngineSnapshot<'_> {
+    pub(crate) fn moment(&self) -> &DatabaseSnapshot<'_> {
         self.rows.borrow_dependent()
     }
 }

@@ -135,7 +135,7 @@ mod tests {
     /// Records outcomes in batches of this size. Returns their checksums and the hash of the state.
     fn recorded(outcomes: &[Outcome], size: usize) -> (Vec<u32>, [u8; 32]) {
         let dir = tempfile::tempdir().unwrap();
-        let (writer, reader) = open(dir.path(), &Settings::default()).unwrap();
+        let (writer, reader) = open(dir.path(), &Settings::for_tests()).unwrap();
         let command = Command::TrimFeed(TrimFeed { upto: 0 });
         let proposal = Proposal { actor: Actor::System, request_id: String::new(), command };
         let mut sums = Vec::new();

@@ -44,6 +44,12 @@ pub enum Error {
         /// Name of the column.
         name: String,
     },
+    /// The data was encrypted with another key. Start again with the right one.
+    #[error(
+        "secrets.city_key is not the key of this city: its data cannot be decrypted. Nothing was \
+         changed. Copy the key from a working node or the recovery file, then start again"
+    )]
+    WrongKey,
     /// The disk, the file system or the engine returned an error. Stop the node. A restart may
     /// help.
     #[error("cannot {doing}")]

@@ -147,7 +147,7 @@ mod tests {
 
     fn fingerprint_of(positions: &[&str]) -> [u8; 32] {
         let dir = tempfile::tempdir().unwrap();
-        let (writer, reader) = open(dir.path(), &Settings::default()).unwrap();
+        let (writer, reader) = open(dir.path(), &Settings::for_tests()).unwrap();
         for position in positions {
             let mut batch = writer.begin();
             batch.set_position(position.as_bytes().to_vec());
@@ -165,7 +165,7 @@ mod tests {
     #[test]
     fn stepwise_fingerprint_equals_the_one_shot_hash_and_changes_with_each_row() {
         let dir = tempfile::tempdir().unwrap();
-        let (_writer, reader) = open(dir.path(), &Settings::default()).unwrap();
+        let (_writer, reader) = open(dir.path(), &Settings::for_tests()).unwrap();
         let mut seen = BTreeSet::new();
         for column in Column::ALL {
             for (key, value) in [(1, Some("a")), (2, Some("b")), (1, Some("c")), (1, None)] {
@@ -199,7 +199,7 @@ mod tests {
     fn fingerprints_show_which_kind_of_record_differs() {
         let prints = |position: &str| {
             let dir = tempfile::tempdir().unwrap();
-            let (writer, reader) = open(dir.path(), &Settings::default()).unwrap();
+            let (writer, reader) = open(dir.path(), &Settings::for_tests()).unwrap();
             let mut batch = writer.begin();
             batch.set_position(position.as_bytes().to_vec());
             batch.commit().unwrap();

@@ -14,6 +14,8 @@
 //! <dir>/state-<number>/  the state, without a WAL: the raft log replaces it          state.rs
 //! ```
 //!
+//! The values of all rows are encrypted with a key of the city (engine/cipher.rs).
+//!
 //! A chunk of log entries is applied through a [`Batch`] (view.rs, commit.rs). Each kind of record
 //! has a file in `record/`, and column.rs lists where it is stored.
 
@@ -54,10 +56,13 @@ pub use audit::ChainChecked;
 pub use books::{HolderGroup, NewestPage};
 pub use cold::{BatchBlock, BlockSource, ColdFailure, ColdRows, DatedPicture, PictureClass};
 pub use commit::Batch;
-pub use compaction::CompactionStep;
+pub use compaction::{CompactionStep, OldFiles};
 pub use domain::Cursor;
+pub use engine::Key;
 #[cfg(feature = "memory")]
 pub use engine::memory::{MemoryDisk, SyncFault};
+#[cfg(feature = "search-files")]
+pub use engine::rocks::stored_bytes;
 pub use error::Error;
 pub use feed::{FEED_PAGE, FeedEvent, FeedPage};
 pub use fingerprint::{Fingerprinting, KindPrint};
@@ -76,7 +81,7 @@ pub use record::audit::AuditedProposal;
 pub use scrub::Scrub;
 
 use column::meta;
-use engine::Disk;
+use engine::{Cipher, Disk};
 use live_state::LiveState;
 use std::path::Path;
 use std::sync::Arc;
@@ -84,18 +89,25 @@ use std::sync::Arc;
 /// Usual size of the state's write buffers, in bytes.
 pub const BUFFER_BYTES: usize = 96 << 20;
 
-/// Memory limits of storage. RocksDB's write buffers need up to about 250 MiB in addition.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// Key and memory limits of storage. RocksDB's write buffers need up to about 250 MiB in addition.
+#[derive(Clone, Debug)]
 pub struct Settings {
-    /// Bytes of cached file blocks. They are compressed only on disk.
+    pub key: Key,
+    /// Bytes of cached file blocks.
     pub block_cache_bytes: usize,
     /// Number of cached decoded records of all kinds, about 1 KiB each. Small records count less.
     pub cached_records: usize,
 }
 
-impl Default for Settings {
-    fn default() -> Self {
-        Self { block_cache_bytes: 96 << 20, cached_records: 100_000 }
+impl Settings {
+    /// Returns the usual limits.
+    pub fn with_key(key: Key) -> Self {
+        Self { key, block_cache_bytes: 96 << 20, cached_records: 100_000 }
+    }
+
+    /// Returns the usual limits, with the key of a city whose secret is all zeros.
+    pub fn for_tests() -> Self {
+        Self::with_key(Key::of_city(&[0; 32]))
     }
 }
 
@@ -103,8 +115,8 @@ impl Default for Settings {
 ///
 /// # Errors
 /// `Quarantined` if the raft log has lost data that this node had confirmed. `NewerFormat` if a
-/// newer release has written the data. `Corrupt` or `Io` if it cannot be read or another process
-/// has opened it.
+/// newer release has written the data, `WrongKey` if it has another key. `Corrupt` or `Io` if it
+/// cannot be read or another process has opened it.
 pub fn open(dir: &Path, settings: &Settings) -> Result<(Writer, Reader), Error> {
     open_with_buffers(dir, settings, BUFFER_BYTES)
 }
@@ -153,8 +165,9 @@ fn open_on(
     buffer_bytes: usize,
 ) -> Result<(Writer, Reader), Error> {
     private_folder(dir).map_err(Error::io("make the data directory"))?;
-    let log = LogDb::open(&disk, &dir.join("raft-log"), &dir.join("raft-log.mark"))?;
-    let live = Arc::new(LiveState::open(dir, disk, settings.cached_records)?);
+    let cipher = Arc::new(Cipher::new(settings.key.clone())?);
+    let log = LogDb::open(&disk, &cipher, &dir.join("raft-log"), &dir.join("raft-log.mark"))?;
+    let live = Arc::new(LiveState::open(dir, disk, cipher, settings.cached_records)?);
     let cold = cold::ColdBlocks::new(buffer_bytes as u64 / 3 * 2);
     let reader = Reader { live, cold: Some(Arc::new(cold)) };
     Ok((Writer { log, reader: reader.clone() }, reader))
@@ -171,6 +184,11 @@ impl Writer {
     /// Returns the raft log.
     pub fn log(&self) -> LogDb {
         self.log.clone()
+    }
+
+    /// Returns the key that encrypts the databases.
+    pub fn key(&self) -> &Key {
+        self.log.database().cipher().key()
     }
 
     /// Returns a handle for reading.

@@ -3,7 +3,7 @@
 
 use crate::column::Column;
 use crate::committed::CommittedState;
-use crate::engine::{Disk, RowChanges};
+use crate::engine::{Cipher, Disk, RowChanges};
 use crate::error::Error;
 use crate::recent_events::RecentEvents;
 use crate::state::State;
@@ -12,6 +12,7 @@ use domain::mutant::{Mutant, is_planted};
 use std::fs::{self, File};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
+use std::sync::atomic::AtomicUsize;
 use std::sync::{Arc, OnceLock};
 
 const POINTER: &str = "CURRENT_STATE";
@@ -23,8 +24,11 @@ pub(crate) struct LiveState {
     committed: ArcSwap<CommittedState>,
     root: PathBuf,
     disk: Disk,
+    cipher: Arc<Cipher>,
     cached_records: usize,
     damage: OnceLock<String>,
+    /// Number of requested compactions that are running.
+    pub(crate) compactions: AtomicUsize,
 }
 
 impl std::fmt::Debug for LiveState {
@@ -35,13 +39,18 @@ impl std::fmt::Debug for LiveState {
 
 impl LiveState {
     /// Opens the state that `CURRENT_STATE` names, or creates an empty one. Removes all others.
-    pub(crate) fn open(root: &Path, disk: Disk, cached_records: usize) -> Result<Self, Error> {
+    pub(crate) fn open(
+        root: &Path,
+        disk: Disk,
+        cipher: Arc<Cipher>,
+        cached_records: usize,
+    ) -> Result<Self, Error> {
         const DOING: &str = "find the live state";
         let name = match fs::read_to_string(root.join(POINTER)) {
             Ok(name) => name.trim_end().to_owned(),
             Err(e) if e.kind() == io::ErrorKind::NotFound => {
                 let first = name_of(next_number(root).map_err(Error::io(DOING))?);
-                State::open(&root.join(&first), true, &disk, cached_records)?.flush()?;
+                State::open(&root.join(&first), true, &disk, &cipher, cached_records)?.flush()?;
                 point_to(root, &first).map_err(Error::io(DOING))?;
                 first
             }
@@ -54,10 +63,18 @@ impl LiveState {
         }
         // Opened before the others are removed, so that nothing is deleted if a newer release has
         // written the data.
-        let state = State::open(&dir, false, &disk, cached_records)?;
+        let state = State::open(&dir, false, &disk, &cipher, cached_records)?;
         remove_others(root, &name).map_err(Error::io("remove old states"))?;
         let committed = ArcSwap::from_pointee(CommittedState::capture(Arc::new(state), None));
-        Ok(Self { committed, root: root.to_owned(), disk, cached_records, damage: OnceLock::new() })
+        Ok(Self {
+            committed,
+            root: root.to_owned(),
+            disk,
+            cipher,
+            cached_records,
+            damage: OnceLock::new(),
+            compactions: AtomicUsize::new(0),
+        })
     }
 
     /// Returns the state that is in use. Load it once for each request, since it can be replaced.
@@ -120,7 +137,7 @@ impl LiveState {
     fn open_copy(&self, snapshot: &Path, dir: &Path) -> Result<State, Error> {
         const DOING: &str = "copy a snapshot";
         self.disk.copy_checkpoint(snapshot, dir).map_err(Error::io(DOING))?;
-        let state = State::open(dir, false, &self.disk, self.cached_records)?;
+        let state = State::open(dir, false, &self.disk, &self.cipher, self.cached_records)?;
         if is_planted(Mutant::ForgetfulSnapshot) {
             let mut changes = RowChanges::default();
             changes.delete_range(Column::Orders, [u8::MIN], [u8::MAX]);

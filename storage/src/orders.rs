@@ -2,7 +2,7 @@
 //! operators.
 
 use crate::column::Column;
-use crate::engine::Rows;
+use crate::engine::DecryptedRows;
 use crate::error::Error;
 use crate::query::{CityView, ListPosition, OrderCursor, OrderPage, PAGE, corrupt_row, or_all};
 use crate::record::{order, tail};
@@ -19,7 +19,7 @@ use std::sync::Arc;
 pub(crate) fn newest<'a>(
     of: OrderOwner,
     most: usize,
-    rows: impl Fn(RowKey, Option<Vec<u8>>) -> Rows<'a>,
+    rows: impl Fn(RowKey, Option<Vec<u8>>) -> DecryptedRows<'a>,
 ) -> Result<Vec<(Reverse<Timestamp>, OrderId)>, Error> {
     let lists: Vec<RowKey> = match of {
         OrderOwner::Customer(id) => vec![order::of_customer(id)],

@@ -4,7 +4,7 @@ use crate::books::HolderGroup;
 use crate::cold::ColdBlocks;
 use crate::column::Column;
 use crate::committed::CommittedState;
-use crate::engine::{EngineSnapshot, Rows};
+use crate::engine::{DatabaseSnapshot, DecryptedRows};
 use crate::error::Error;
 use crate::orders;
 use crate::record::{self, ACCOUNTS, COURIERS, RESTAURANTS, Record};
@@ -82,7 +82,7 @@ impl CityView {
         Ok(self.level()?.is_some_and(|raised| raised.level.has(rule)))
     }
 
-    pub(crate) fn moment(&self) -> &EngineSnapshot<'_> {
+    pub(crate) fn moment(&self) -> &DatabaseSnapshot<'_> {
         self.committed.moment()
     }
 
@@ -109,7 +109,12 @@ impl CityView {
 
     /// Returns the rows of a column from `from` up to but not including `end`. In a column with
     /// prefixes, both must have the same prefix, unless `from` is shorter than a prefix.
-    pub(crate) fn rows(&self, column: Column, from: RowKey, end: Option<Vec<u8>>) -> Rows<'_> {
+    pub(crate) fn rows(
+        &self,
+        column: Column,
+        from: RowKey,
+        end: Option<Vec<u8>>,
+    ) -> DecryptedRows<'_> {
         self.moment().rows(column, from.as_ref(), end)
     }
 
@@ -398,6 +403,11 @@ impl View for CityView {
     fn logins_of(&self, id: AccountId, most: usize) -> Result<Vec<SessionId>, Unreadable> {
         let rows = self.login_rows(id).take(most);
         Ok(rows.collect::<Result<Vec<_>, Error>>()?)
+    }
+
+    fn claims_by(&self, customer: AccountId) -> Result<Vec<ClaimId>, Unreadable> {
+        let list = record::claim::of_customer(customer);
+        record::claim::ids(self.rows(Column::Index, list, list.behind()))
     }
 
     fn funds_of(&self, holder: Holder) -> Result<Vec<OrderId>, Unreadable> {

@@ -7,19 +7,16 @@
 
 use crate::Writer;
 use crate::column::Column;
-use crate::engine::Engine;
+use crate::engine::Database;
 use crate::error::Error;
 
-/// Columns of the raft log, which is read before the state.
-const OF_LOG: [Column; 2] = [Column::LogMeta, Column::Log];
-
-/// Progress of reading all data. Rows that are written in the meantime may be skipped, since they
-/// were checked when they were written.
+/// Progress of a pass over all rows: first those of the raft log, then those of the state. Rows
+/// that are written in the meantime may be skipped.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Scrub {
     columns_done: usize,
-    next: Vec<u8>,
-    /// Number of rows that were read.
+    pub(crate) next: Vec<u8>,
+    /// Number of rows that were read, or encrypted.
     pub rows: u64,
     /// Total size of the keys and values that were read.
     pub bytes: u64,
@@ -28,30 +25,30 @@ pub struct Scrub {
 impl Scrub {
     /// Whether all data was read.
     pub fn is_done(&self) -> bool {
-        self.columns_done == OF_LOG.len() + Column::ALL.len()
+        self.column().is_none()
     }
 
-    fn column(&self) -> Option<(Column, bool)> {
-        let of_state = || Column::ALL.get(self.columns_done - OF_LOG.len()).map(|it| (*it, false));
-        OF_LOG.get(self.columns_done).map(|it| (*it, true)).or_else(of_state)
+    pub(crate) fn column(&self) -> Option<Column> {
+        Column::OF_LOG.into_iter().chain(Column::ALL).nth(self.columns_done)
     }
 
-    fn read_on(&mut self, engine: &Engine, column: Column, limit: u64) -> Result<(), Error> {
-        let moment = engine.moment();
-        for row in moment.rows_once(column, &self.next) {
+    pub(crate) fn end_column(&mut self) {
+        self.next.clear();
+        self.columns_done += 1;
+    }
+
+    fn read_on(&mut self, database: &Database, column: Column, limit: u64) -> Result<(), Error> {
+        let moment = database.moment();
+        for row in moment.stored_rows(column, &self.next) {
             let (key, value) = row?;
             self.rows += 1;
             self.bytes += (key.len() + value.len()) as u64;
             if self.bytes >= limit {
-                self.next.clear();
-                self.next.extend_from_slice(&key);
-                // Creates the first key after this one.
-                self.next.push(0);
+                self.next = [&key[..], &[0]].concat(); // the first key after this one
                 return Ok(());
             }
         }
-        self.next.clear();
-        self.columns_done += 1;
+        self.end_column();
         Ok(())
     }
 }
@@ -66,21 +63,28 @@ impl Writer {
     pub fn scrub(&self, scrub: &mut Scrub, bytes: u64) -> Result<(), Error> {
         let limit = scrub.bytes + bytes;
         while scrub.bytes < limit
-            && let Some((column, of_log)) = scrub.column()
+            && let Some(column) = scrub.column()
         {
-            if of_log {
-                scrub.read_on(self.log.engine(), column, limit)?;
-            } else {
-                scrub.read_on(self.reader.live.state().engine(), column, limit)?;
-            }
+            self.with_database_of(column, |database| scrub.read_on(database, column, limit))?;
         }
         Ok(())
+    }
+
+    pub(crate) fn with_database_of<R>(
+        &self,
+        column: Column,
+        with: impl FnOnce(&Database) -> R,
+    ) -> R {
+        if Column::OF_LOG.contains(&column) {
+            return with(self.log.database());
+        }
+        with(self.reader.live.state().database())
     }
 
     /// Returns the first damage that any read of the log or a state has found: changed bytes
     /// or an unreadable place. Contains the file if it is known.
     pub fn damage(&self) -> Option<String> {
-        let of_log = self.log.engine().damage().map(str::to_owned);
+        let of_log = self.log.database().engine().damage().map(str::to_owned);
         of_log.or_else(|| self.reader.live.damage().map(str::to_owned))
     }
 }
@@ -108,7 +112,7 @@ mod tests {
 
     /// Creates a state in files, with data that cannot be compressed.
     fn fill(dir: &Path) -> u64 {
-        let (writer, _reader) = open(dir, &Settings::default()).unwrap();
+        let (writer, _reader) = open(dir, &Settings::for_tests()).unwrap();
         let mut random = Pcg64::seed_from_u64(7);
         for row in 0..40_u32 {
             let mut noise = vec![0; 5_000];
@@ -135,7 +139,7 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let rows = fill(dir.path());
         {
-            let (writer, _reader) = open(dir.path(), &Settings::default()).unwrap();
+            let (writer, _reader) = open(dir.path(), &Settings::for_tests()).unwrap();
             let scrub = everything(&writer).unwrap();
             assert_eq!((scrub.rows, writer.damage()), (rows, None));
             assert!(scrub.bytes > 200_000, "{scrub:?}");
@@ -145,7 +149,7 @@ mod tests {
         let (middle, mut byte) = (file.metadata().unwrap().len() / 2, [0]);
         file.read_exact_at(&mut byte, middle).unwrap();
         file.write_all_at(&[byte[0] ^ 4], middle).unwrap();
-        let (writer, reader) = open(dir.path(), &Settings::default()).unwrap();
+        let (writer, reader) = open(dir.path(), &Settings::for_tests()).unwrap();
         assert_eq!(writer.damage(), None, "nobody has read it");
         assert!(matches!(everything(&writer), Err(Error::Corrupt { .. })));
         assert!(writer.damage().is_some());
@@ -156,12 +160,12 @@ mod tests {
     fn damage_stays_known_after_a_snapshot_has_replaced_the_state() {
         let [dir, other] = [(); 2].map(|()| tempfile::tempdir().unwrap());
         let snapshot = other.path().join("snapshot");
-        let (sender, _reader) = open(&other.path().join("data"), &Settings::default()).unwrap();
+        let (sender, _reader) = open(&other.path().join("data"), &Settings::for_tests()).unwrap();
         sender.checkpoint(&snapshot).unwrap();
         fill(dir.path());
         let file = fs::File::options().write(true).open(largest_table(dir.path())).unwrap();
         file.write_all_at(&[0; 4_096], file.metadata().unwrap().len() / 2).unwrap();
-        let (writer, _reader) = open(dir.path(), &Settings::default()).unwrap();
+        let (writer, _reader) = open(dir.path(), &Settings::for_tests()).unwrap();
         assert!(everything(&writer).is_err());
         writer.install(&snapshot).unwrap();
         assert!(everything(&writer).is_ok(), "the new state is intact");
@@ -176,7 +180,7 @@ mod tests {
         let file = fs::File::options().write(true).open(&table).unwrap();
         let middle = file.metadata().unwrap().len() / 2;
         file.write_all_at(&[0; 4_096], middle).unwrap();
-        let (writer, reader) = open(dir.path(), &Settings::default()).unwrap();
+        let (writer, reader) = open(dir.path(), &Settings::for_tests()).unwrap();
         assert!(reader.view().fingerprint().is_err());
         assert!(writer.damage().is_some_and(|damage| damage.contains("corrupt")));
     }

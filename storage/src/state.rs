@@ -4,11 +4,13 @@
 use crate::cache::RecordCache;
 use crate::column::{Column, meta};
 use crate::commit::Store;
-use crate::engine::{Disk, Engine, RowChanges};
+use crate::engine::{Cipher, Database, Disk, Engine, RowChanges};
 use crate::error::Error;
 use crate::queue::Queues;
 use crate::record::Record;
+use domain::Rule;
 use domain::audit::GENESIS;
+use domain::level::CityLevel;
 use domain::sealed::Digest;
 use parking_lot::Mutex;
 use std::path::{Path, PathBuf};
@@ -23,7 +25,7 @@ const WHAT: &str = "the state";
 
 #[derive(Debug)]
 pub(crate) struct State {
-    engine: Engine,
+    database: Database,
     pub(crate) hot: RecordCache,
     pub(crate) queues: Queues,
     /// Hash of the last entry in the audit chain.
@@ -52,10 +54,11 @@ impl State {
         dir: &Path,
         create: bool,
         disk: &Disk,
+        cipher: &Arc<Cipher>,
         cached_records: usize,
     ) -> Result<Self, Error> {
         let state = Self {
-            engine: disk.open_state(dir, create)?,
+            database: Database::new(disk.open_state(dir, create)?, cipher),
             hot: RecordCache::new(cached_records),
             queues: Queues::new(),
             audit_head: Mutex::new(GENESIS),
@@ -64,6 +67,7 @@ impl State {
             dir: StateDir { path: dir.to_owned(), superseded: AtomicBool::new(false) },
         };
         state.check_layout()?;
+        state.follow_level(state.load::<CityLevel>(())?.as_deref());
         if let Some(bytes) = state.meta(meta::AUDIT_HEAD)? {
             state.set_audit_head(digest(&bytes)?);
         }
@@ -87,6 +91,19 @@ impl State {
         }
     }
 
+    /// Encrypts all later writes if the city has this level. Below it, nodes of the release before
+    /// must be able to read the files.
+    pub(crate) fn follow_level(&self, raised: Option<&CityLevel>) {
+        if raised.is_some_and(|raised| raised.level.has(Rule::EncryptedStorage)) {
+            self.database.cipher().switch_on();
+        }
+    }
+
+    /// Returns the name of the directory, which differs after a snapshot has replaced the state.
+    pub(crate) fn name(&self) -> String {
+        self.dir.path.file_name().unwrap_or_default().to_string_lossy().into_owned()
+    }
+
     pub(crate) fn audit_head(&self) -> Digest {
         *self.audit_head.lock()
     }
@@ -96,7 +113,11 @@ impl State {
     }
 
     pub(crate) fn engine(&self) -> &Engine {
-        &self.engine
+        self.database.engine()
+    }
+
+    pub(crate) fn database(&self) -> &Database {
+        &self.database
     }
 
     /// Returns the current record. Only the writer may call this, since it fills the cache.
@@ -105,7 +126,7 @@ impl State {
         if let Some(cached) = shelf.now(key) {
             return Ok(cached);
         }
-        let found = self.engine.read(T::COLUMN, T::row(key).as_ref(), T::of_bytes)?;
+        let found = self.database.read(T::COLUMN, T::row(key).as_ref(), T::of_bytes)?;
         let found = found.transpose()?.map(Arc::new);
         if found.is_some() || T::USUALLY_ABSENT {
             shelf.keep(key, self.version(), found.clone());
@@ -118,7 +139,7 @@ impl State {
         column: Column,
         key: impl AsRef<[u8]>,
     ) -> Result<Option<Vec<u8>>, Error> {
-        self.engine.read(column, key.as_ref(), <[u8]>::to_vec)
+        self.database.read(column, key.as_ref(), <[u8]>::to_vec)
     }
 
     pub(crate) fn meta(&self, name: &str) -> Result<Option<Vec<u8>>, Error> {
@@ -128,13 +149,13 @@ impl State {
     /// Reads the key `name` of the `meta` column as it is on disk, without writes that a power
     /// failure would lose.
     pub(crate) fn durable_meta(&self, name: &str) -> Result<Option<Vec<u8>>, Error> {
-        self.engine.durable(Column::Meta, name.as_bytes())
+        self.engine().durable(Column::Meta, name.as_bytes())
     }
 
     /// Writes changes. Readers see them at once. They are durable after the next flush, and until
     /// then they can be restored from the raft log.
     pub(crate) fn write(&self, changes: &RowChanges) -> Result<(), Error> {
-        self.engine.write(changes)
+        self.database.write(changes)
     }
 
     /// Counts a commit, and returns the new version.
@@ -148,7 +169,7 @@ impl State {
 
     /// Flushes all columns atomically, so that a restart continues from the applied index.
     pub(crate) fn flush(&self) -> Result<(), Error> {
-        self.engine.flush()
+        self.engine().flush()
     }
 
     /// Removes the directory of this state as soon as its last reader has ended.

@@ -156,7 +156,7 @@ impl View for Batch {
 
     fn logins_of(&self, id: AccountId, most: usize) -> Result<Vec<SessionId>, Unreadable> {
         let list = record::session::of_account(id);
-        let moment = self.state.engine().moment();
+        let moment = self.state.database().moment();
         let mut found = Vec::new();
         for row in moment.rows(Column::Index, list.as_ref(), list.behind()).take(most) {
             let (key, _) = row?;
@@ -170,8 +170,18 @@ impl View for Batch {
         Ok(found)
     }
 
+    fn claims_by(&self, customer: AccountId) -> Result<Vec<ClaimId>, Unreadable> {
+        let list = record::claim::of_customer(customer);
+        let moment = self.state.database().moment();
+        let mut found =
+            record::claim::ids(moment.rows(Column::Index, list.as_ref(), list.behind()))?;
+        let of_batch = self.overlay.claims.newest(|claim| claim.customer_id == customer);
+        found.extend(of_batch.iter().map(|claim| claim.id));
+        Ok(found)
+    }
+
     fn funds_of(&self, holder: Holder) -> Result<Vec<OrderId>, Unreadable> {
-        let (list, moment) = (record::funds::of_holder(holder), self.state.engine().moment());
+        let (list, moment) = (record::funds::of_holder(holder), self.state.database().moment());
         let of_batch = self.overlay.funds.newest(|funds| funds.holders().any(|it| it == holder));
         let mut found = Vec::from_iter(of_batch.iter().map(|funds| funds.order_id));
         for row in moment.rows(Column::Index, list.as_ref(), list.behind()) {
@@ -182,7 +192,7 @@ impl View for Batch {
     }
 
     fn payees_with_rows(&self) -> Result<Vec<Holder>, Unreadable> {
-        let (mut all, moment) = (BTreeMap::new(), self.state.engine().moment());
+        let (mut all, moment) = (BTreeMap::new(), self.state.database().moment());
         for (first, last) in HolderGroup::PAYEES.into_iter().flat_map(HolderGroup::ranges) {
             let (from, end) = (Balance::row(first), Balance::row(last).behind());
             for row in moment.rows(Balance::COLUMN, from.as_ref(), end) {
@@ -198,7 +208,7 @@ impl View for Batch {
     /// Returns the newest orders of a customer or restaurant, from the stored index and from this
     /// batch.
     fn newest_orders(&self, of: OrderOwner, most: usize) -> Result<Vec<OrderId>, Unreadable> {
-        let moment = self.state.engine().moment();
+        let moment = self.state.database().moment();
         let rows = |from: RowKey, end| moment.rows(Column::Index, from.as_ref(), end);
         // Orders that this batch has forgotten are still in the stored index.
         let Overlay { orders: hot, cold_stubs: cold, .. } = &self.overlay;

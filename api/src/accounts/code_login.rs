@@ -42,13 +42,13 @@ pub struct CodeLoginRequest {
     /// The six digits of the code. Spaces and hyphens are ignored.
     #[schema(example = "482913")]
     pub code: String,
-    /// Name for a new account. Ignored if the account exists.
+    /// Name for a new account. Ignored if an existing one is opened.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "Ana")]
     pub name: Option<String>,
     /// Password to use from now on, after an answer with `needs_password`; ignored otherwise. With
-    /// the present one, the account stays as it is. Another one also removes its bank accounts,
-    /// addresses, cards, API keys and webhooks, and the staff that it has appointed.
+    /// the present one, the account stays as it is. Another one opens a new, empty account, as
+    /// `POST /v1/otp/verify` does.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 8, example = "correct horse battery")]
     pub password: Option<String>,

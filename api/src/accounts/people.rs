@@ -107,6 +107,9 @@ pub struct PersonFound {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = 2)]
     pub home_city: Option<u16>,
+    /// True if nobody can log in, because the owner of the contact has got a new account.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_set_aside: bool,
 }
 
 /// Proof of an erasure.

@@ -132,3 +132,15 @@ pub struct FactorResetRequest {
     #[schema(example = "lost phone, called back at the restaurant")]
     pub reason: String,
 }
+
+/// Request body of `POST /v1/admin/accounts/{id}/return`.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ReturnAccountRequest {
+    /// Phone number or e-mail address with which the person logs in from now on.
+    #[schema(example = "ana@example.org")]
+    pub contact: String,
+    /// Reason for the audit chain, such as the way in which the person was recognised.
+    #[schema(example = "knew the address and the last order")]
+    pub reason: String,
+}

@@ -102,6 +102,8 @@ pub enum Due {
     InvoiceDue(RestaurantId),
     /// Announces the next day of a courier's rota.
     RotaGoesOn(CourierId),
+    /// Deletes the bank account of an erased courier who is paid, or their name and tax details.
+    FormerCourierDue(CourierId),
 }
 
 impl Due {
@@ -145,6 +147,7 @@ impl Due {
             Self::MessagesEnd { .. } | Self::InvoiceDue { .. } | Self::RotaGoesOn { .. } => {
                 Level::FIVE
             }
+            Self::FormerCourierDue { .. } => Level::SIX,
         }
     }
 
@@ -179,7 +182,9 @@ impl Due {
             Self::BanEnds(subject) => subject.to_string(),
             Self::ScoreMoved(of) | Self::MeasureEnds(of) => of.to_string(),
             Self::SessionEnds(session_id) => session_id.to_string(),
-            Self::ShiftEnds(courier_id) | Self::RotaGoesOn(courier_id) => courier_id.to_string(),
+            Self::ShiftEnds(courier_id)
+            | Self::RotaGoesOn(courier_id)
+            | Self::FormerCourierDue(courier_id) => courier_id.to_string(),
             Self::RoleEnds(account_id) | Self::GuestEnds(account_id) => account_id.to_string(),
             Self::ErasureGoesOn(account_id, _) => account_id.to_string(),
             Self::TraceEnds(TraceKey::Account(account_id)) => account_id.to_string(),

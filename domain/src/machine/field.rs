@@ -37,6 +37,11 @@ pub(crate) fn reason(level: Level, text: &str, at_least: usize) -> Result<(), Re
     letters("/reason", text, at_least..=TEXT_LETTERS)
 }
 
+/// Checks a reason like [`reason`], for the commands whose reason is encrypted from level 6 on.
+pub(crate) fn newer_reason(level: Level, text: &str, at_least: usize) -> Result<(), Rejection> {
+    reason(if level.has(Rule::FullErasure) { level } else { Level::ONE }, text, at_least)
+}
+
 /// Checks that a price, fee or tip is neither negative nor too high.
 pub(crate) fn amount(field: &str, money: Money) -> Result<(), Rejection> {
     if (0..=AMOUNT).contains(&money.0) {

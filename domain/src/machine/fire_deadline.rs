@@ -1,7 +1,7 @@
 //! Runs the action of a deadline that has come. Dispatches each kind of [`Due`] to its function.
 
 use crate::account::attempts::forget_attempts;
-use crate::account::erase::continue_erasure;
+use crate::account::erase_orders::continue_erasure;
 use crate::account::erased_contact::forget_contact;
 use crate::account::session::end_session;
 use crate::authority::require_system;
@@ -25,6 +25,7 @@ use crate::order::substitute::answer::end_unanswered_proposal;
 use crate::outcome::{Outcome, Stop};
 use crate::payment::inbox::forget_gateway_event;
 use crate::payment::stuck::report_stuck_payment;
+use crate::payout::former_courier::check_former_courier;
 use crate::quality::{end_measure, score_moved};
 use crate::quote::make::forget_quote;
 use crate::rejection::Rejection;
@@ -93,6 +94,7 @@ pub(crate) fn fire_deadline(
         Due::GuestEnds(id) => erase_guest(city, stamp, deadline, id),
         Due::MessagesEnd(id) => crate::correction::end_messages(city, stamp, deadline, id),
         Due::InvoiceDue(id) => crate::paper::invoice::remind(city, stamp, deadline, id),
+        Due::FormerCourierDue(id) => check_former_courier(city, stamp, deadline, id),
         Due::RotaGoesOn(id) => crate::working::renew_rota(city, stamp, deadline, id),
         Due::OwnDeliveryDue(id) => own_delivery_due(city, stamp, deadline, id),
         Due::TraceEnds(key) => forget_trace(city, stamp, deadline, key),

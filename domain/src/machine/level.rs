@@ -139,7 +139,25 @@ pub(crate) fn raise_level(
     if to.has(Rule::MoneyGate) && !stamp.level.has(Rule::MoneyGate) {
         crate::gate::take_over_withheld_pay(city, &mut changes)?;
     }
+    if to == Rule::SecretDoorHashes.level() {
+        draw_door_secret(city, &mut changes)?;
+    }
     Ok(changes.yes())
+}
+
+/// Gives a city that exists its secret for doors. The fraud histories of addresses begin anew.
+fn draw_door_secret(city: &impl View, changes: &mut Changes) -> Result<(), Unreadable> {
+    let Some(founded) = city.city()? else { return Ok(()) };
+    // The founder may be erased, but some operator is not.
+    let roster = city.roster()?;
+    let mut contacts = Vec::new();
+    for id in roster.iter().flat_map(|it| it.grants.keys()).chain([&founded.founder]) {
+        contacts.extend(city.account(*id)?.map(|account| account.contact.clone()));
+    }
+    let door_secret = Some(crate::city::door_secret(&contacts));
+    let founded = crate::city::City { door_secret, ..Arc::unwrap_or_clone(founded) };
+    changes.write(Write::City(Arc::new(founded)));
+    Ok(())
 }
 
 #[cfg(test)]

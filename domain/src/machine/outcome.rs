@@ -161,6 +161,7 @@ pub enum Write {
     DropPayment(PaymentId),
     DropDelivery(DeliveryId),
     DropRefund(RefundId),
+    DropClaim(crate::ids::ClaimId),
     DropPaper(PaperId),
     DropLedger((u64, u32)),
     /// Notes that the moved ledger block that ends at this log index has entries of an owner.

@@ -58,6 +58,10 @@ impl View for Overlay<'_> {
         self.city.newest_orders(of, most)
     }
 
+    fn claims_by(&self, customer: AccountId) -> Result<Vec<ClaimId>, Unreadable> {
+        self.city.claims_by(customer)
+    }
+
     fn funds_of(&self, holder: Holder) -> Result<Vec<OrderId>, Unreadable> {
         self.city.funds_of(holder)
     }

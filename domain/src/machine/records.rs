@@ -125,7 +125,7 @@ macro_rules! records {
             /// Debt of a customer. `None` if they were never charged.
             tabs: tab(account: AccountId) -> Tab = account, [Tab(it) = it.account_id];
             /// A claim about an order.
-            claims: claim(id: ClaimId) -> Claim = id, [Claim(it) = it.id];
+            claims: claim(id: ClaimId) -> Claim = id, [Claim(it) = it.id, DropClaim(id)];
             /// A refund to a customer.
             refunds: refund(id: RefundId) -> Refund = id, [Refund(it) = it.id, DropRefund(id)];
             /// Recent wrong passwords and one-time codes of a login, for rate limits.

@@ -236,6 +236,16 @@ rules! {
     Opening since SIX;
     /// A kitchen is not blamed for refusing unconfirmed cash, nor for orders that its ban ends.
     ExcusedKitchens since SIX;
+
+    /// Nodes encrypt every entry of the log and every row of the state.
+    EncryptedStorage since SIX;
+    /// The hashes by which the fraud rules know doors include a secret of the city.
+    SecretDoorHashes since SIX;
+    /// An erasure also removes claims, card tokens, replies and all reasons about the person, and
+    /// keeps what a courier's pay and the law need.
+    FullErasure since SIX;
+    /// The owner of an unconfirmed contact gets a new account, and none of the earlier person's data.
+    ContactOwnersBeginAnew since SIX;
 }
 
 impl Level {

@@ -58,6 +58,8 @@ pub trait View {
     fn logins_of(&self, id: AccountId, most: usize) -> Result<Vec<SessionId>, Unreadable>;
     /// The newest orders of an owner, newest first, at most `most`.
     fn newest_orders(&self, of: OrderOwner, most: usize) -> Result<Vec<OrderId>, Unreadable>;
+    /// Claims of a customer, in no order. It may have deleted ones, and some twice.
+    fn claims_by(&self, customer: AccountId) -> Result<Vec<ClaimId>, Unreadable>;
     /// Orders whose [`OrderFunds`] name a holder. It may have further ids, and some twice.
     fn funds_of(&self, holder: Holder) -> Result<Vec<OrderId>, Unreadable>;
     /// Payees whose balance has uncollected pay of feature level 4, sorted.
@@ -89,6 +91,10 @@ impl View for &dyn View {
 
     fn newest_orders(&self, of: OrderOwner, most: usize) -> Result<Vec<OrderId>, Unreadable> {
         (**self).newest_orders(of, most)
+    }
+
+    fn claims_by(&self, customer: AccountId) -> Result<Vec<ClaimId>, Unreadable> {
+        (**self).claims_by(customer)
     }
 
     fn funds_of(&self, holder: Holder) -> Result<Vec<OrderId>, Unreadable> {

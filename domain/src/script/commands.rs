@@ -134,7 +134,13 @@ impl Script {
                 let password = words.get("password").map(digest);
                 let reason = words.get("for").map(str::to_owned);
                 let from = words.get("at").map(digest);
-                OwnCommand::Erase(ErasePerson { account_id, reason, password, from })
+                OwnCommand::Erase(ErasePerson {
+                    account_id,
+                    reason,
+                    password,
+                    from,
+                    courier_name: None,
+                })
             }
             "export" => {
                 let account_id = self.account_id(name);

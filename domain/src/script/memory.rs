@@ -243,6 +243,10 @@ impl View for MemoryCity {
         Ok(orders.into_iter().take(most).map(|(_, id)| id).collect())
     }
 
+    fn claims_by(&self, customer: AccountId) -> Result<Vec<ClaimId>, Unreadable> {
+        Ok(self.claims.values().filter(|it| it.customer_id == customer).map(|it| it.id).collect())
+    }
+
     fn funds_of(&self, holder: Holder) -> Result<Vec<OrderId>, Unreadable> {
         let own = self.funds.values().filter(|funds| funds.holders().any(|it| it == holder));
         Ok(own.map(|funds| funds.order_id).collect())

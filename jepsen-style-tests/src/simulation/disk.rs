@@ -26,7 +26,7 @@ impl Disk {
     pub(super) fn open(&self, dir: &Path) -> Result<(Writer, Reader), Error> {
         // An error that struck the previous process is no reason for this one to stop.
         self.take_injected_error();
-        let settings = Settings { cached_records: 500, ..Settings::default() };
+        let settings = Settings { cached_records: 500, ..Settings::for_tests() };
         storage::open_in_memory(&self.memory, dir, &settings)
     }
 

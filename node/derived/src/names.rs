@@ -233,7 +233,7 @@ mod tests {
     fn name_index_contains_only_keyed_hashes() {
         let dir = tempfile::tempdir().unwrap();
         let (_writer, reader) =
-            storage::open(&dir.path().join("empty"), &storage::Settings::default()).unwrap();
+            storage::open(&dir.path().join("empty"), &storage::Settings::for_tests()).unwrap();
         let names = Names::new(reader, node_people::vault::of_people(dir.path(), &[ANA, EVA]));
         let marks = |text: &str| names.marks(text).collect::<Vec<_>>();
         assert_eq!(marks("Ana GARCÍA"), marks("ana garcia"));
@@ -259,7 +259,7 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let vault = node_people::vault::of_people(dir.path(), &[ANA, EVA]);
         let (writer, reader) =
-            storage::open(&dir.path().join("city"), &storage::Settings::default()).unwrap();
+            storage::open(&dir.path().join("city"), &storage::Settings::for_tests()).unwrap();
         let names = Names::new(reader.clone(), vault.clone());
         let comes = |number: u64, id: AccountId, name: &str| {
             node_people::vault::signed_up(&writer, number, id, vault.seal(id, name).unwrap());

@@ -34,6 +34,7 @@ mod dispatcher;
 mod levels;
 mod message_ids;
 mod notifier;
+mod old_erasures;
 mod opening;
 mod payments;
 mod payouts;
@@ -236,6 +237,7 @@ fn start_in_open_city(
         following(payments::run, desk, clients, stop),
         following(payouts::run, desk, clients, stop),
         following(reconciler::run, desk, clients, stop),
+        old_erasures::run(desk.clone(), stop.clone()).boxed(),
         retention::run(desk.clone(), desk.keep_days, stop.clone()).boxed(),
         webhooks::run(desk.clone(), stop.clone()).boxed(),
         sink::run(desk.clone(), stop.clone()).boxed(),

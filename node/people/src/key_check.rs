@@ -9,7 +9,6 @@
 use crate::tokens::Tokens;
 use crate::vault::{CityKeys, PeerTopic, People, Vault};
 use anyhow::bail;
-use domain::account::Account;
 use raft::CityHandle;
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
@@ -74,9 +73,13 @@ fn found(vault: &Vault, view: &CityView) -> anyhow::Result<KeyCheck> {
 /// True if no contact can be decrypted, since then nothing proves the key wrong.
 fn finds_people(vault: &Vault, view: &CityView) -> anyhow::Result<bool> {
     for account in view.accounts().take(LOOKED_AT) {
-        let Account { id, login, contact, .. } = &*account?;
-        if let Some(contact) = vault.open(*id, contact) {
-            return Ok(vault.lookup(&contact) == *login);
+        let account = account?;
+        // A visitor's contact may have passed to another account too.
+        if !account.is_resident() || account.is_set_aside() {
+            continue;
+        }
+        if let Some(contact) = vault.open(account.id, &account.contact) {
+            return Ok(vault.lookup(&contact) == account.login);
         }
     }
     Ok(true)

@@ -32,14 +32,22 @@ const NOT_PASSED_ON: [&str; 3] = ["FD_LOGIN", "FD_PASSWORD", "FD_TOKEN"];
 /// If one is missing or invalid. The error names it.
 pub fn of_city(config: &Config) -> anyhow::Result<([u8; 32], String)> {
     let of = &config.secrets;
-    let key = given(&of.city_key).context("secrets.city_key")?;
-    let key = key.context("secrets.city_key cannot be \"city\"")?;
+    let key = city_key(&of.city_key)?;
     if of.founds_by_link() {
         return Ok((key, String::new()));
     }
     let password = file(&of.founder_password_file)?.trim().to_owned();
     ensure!(password.chars().count() >= 8, "{} is too short", of.founder_password_file.display());
     Ok((key, password))
+}
+
+/// Reads the city's key from the source that `secrets.city_key` names.
+///
+/// # Errors
+/// If it is missing or invalid.
+pub fn city_key(source: &KeySource) -> anyhow::Result<[u8; 32]> {
+    let key = given(source).context("secrets.city_key")?;
+    key.context("secrets.city_key cannot be \"city\"")
 }
 
 /// Reads a key from its configured source. If the source is `city`, returns the argument `city`, a

@@ -3,7 +3,6 @@
 
 use super::places::{Exposure, is_spread};
 use super::recovery_state::{FileState, own_fingerprint};
-use super::replay::BESIDE_NODE;
 use super::{Backup, BackupPart, TO, keys, ticks};
 use anyhow::{Context, bail, ensure};
 use archive::{Archive, BaseBackup, History};
@@ -233,7 +232,8 @@ async fn make(backup: &Backup, archive: &Archive) -> anyhow::Result<()> {
 /// Builds the metadata of a full backup. Opens a copy of the snapshot to read its log index and to
 /// compute its hash.
 async fn describe(backup: &Backup, folders: &Folders) -> anyhow::Result<BaseBackup> {
-    let replay = super::replay::begin(&folders.opened, &folders.files, &BESIDE_NODE).await?;
+    let settings = super::replay::beside_node(backup.storage_key.clone());
+    let replay = super::replay::begin(&folders.opened, &folders.files, &settings).await?;
     let (index, at_ms, level) = (replay.applied(), replay.at_ms()?, replay.level()?.0);
     let state_hash = hash(replay, backup).await?;
     let (node, made_ms) = (backup.of.city.status().node_id, date_ms(backup));

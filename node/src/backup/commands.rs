@@ -3,7 +3,7 @@
 use super::choosing::{choose, describe};
 use super::key_census::open_vault;
 use super::recovery_state::FileState;
-use super::replay::{ALONE, in_scratch};
+use super::replay::{alone, in_scratch};
 use super::saved_places::saved_places;
 use super::verify::Verification;
 use super::{TO, VAULT, drill, places};
@@ -121,7 +121,8 @@ impl BackupCommand {
             }
             BackupAction::Drill { scratch } => {
                 let scratch = scratch.unwrap_or(config.node.data_dir.with_extension("drill"));
-                let drilled = Box::pin(drill::run(&archive, &config, &scratch, &ALONE));
+                let settings = alone(&config)?;
+                let drilled = Box::pin(drill::run(&archive, &config, &scratch, &settings));
                 let drilled = in_scratch(&scratch, drilled).await?;
                 check_file().await?;
                 print(self.json, &drilled, &drilled.to_string())

@@ -4,8 +4,8 @@ use super::from_snapshot::KEYS;
 use super::key_census::KeyCensus;
 use super::restore::{check_complete, commands, keys_in};
 use crate::{growing, settings};
-use anyhow::{Context, ensure};
-use cluster_config::Config;
+use anyhow::{Context, bail, ensure};
+use cluster_config::{Config, KeySource};
 use domain::time::Timestamp;
 use raft::{Member, RestoredCity, StoppedNode};
 use std::path::Path;
@@ -22,7 +22,11 @@ const CLOSED: &str = "It is closed: check the city, then run `fdctl city open`.\
 ///
 /// # Errors
 /// If the folder is in use or contains no city, or the configuration does not fit it.
-pub(crate) async fn from_node(dir: &Path, config: Option<&Config>) -> anyhow::Result<String> {
+pub(crate) async fn from_node(
+    dir: &Path,
+    config: Option<&Config>,
+    city_key: Option<KeySource>,
+) -> anyhow::Result<String> {
     let shown = dir.display();
     ensure!(
         dir.join("node.id").is_file(),
@@ -30,9 +34,8 @@ pub(crate) async fn from_node(dir: &Path, config: Option<&Config>) -> anyhow::Re
          the file node.id. For `fdnode serve DIR`, that is DIR/data/node1"
     );
     check_complete(dir)?;
-    let (writer, _reader) = storage::open(dir, &storage::Settings::default())
-        .with_context(|| format!("{shown} cannot be opened: stop the fdnode that uses it"))?;
-    let node = StoppedNode::open(writer).await?;
+    let city_key = city_key.or_else(|| config.map(|it| it.secrets.city_key.clone()));
+    let node = StoppedNode::open(open(dir, city_key.or_else(|| city_key_beside(dir)))?).await?;
     let new = new_members(&node, config)?;
     let voters = if new.is_empty() { node.voters.clone() } else { new };
     ensure!(
@@ -45,6 +48,29 @@ pub(crate) async fn from_node(dir: &Path, config: Option<&Config>) -> anyhow::Re
     let keys = config.map_or_else(|| dir.join(KEYS), |it| settings::vault_file_in(it, dir));
     let (incarnation, notes) = Box::pin(close(node, voters, &keys)).await?;
     Ok(format!("{shown} begins incarnation {incarnation} of its city.\n{notes}{next}{CLOSED}"))
+}
+
+fn open(dir: &Path, city_key: Option<KeySource>) -> anyhow::Result<storage::Writer> {
+    let key = city_key.as_ref().map_or(Ok(storage::Key::UNKNOWN), settings::storage_key)?;
+    let shown = dir.display();
+    match storage::open(dir, &storage::Settings::with_key(key)) {
+        Ok((writer, _reader)) => Ok(writer),
+        Err(storage::Error::WrongKey) => bail!(
+            "{shown} is encrypted, and the key of its city was not found. Nothing was changed. Add \
+             --city-key with the file that secrets.city_key names in the node's configuration"
+        ),
+        Err(error) => Err(error)
+            .with_context(|| format!("{shown} cannot be opened: stop the fdnode that uses it")),
+    }
+}
+
+/// Finds `secrets.city_key` in the folder of a city that contains this data folder, as `fdnode
+/// serve` and `fdctl config init` lay it out.
+fn city_key_beside(dir: &Path) -> Option<KeySource> {
+    let dir = dir.canonicalize().ok()?;
+    let files = cluster_config::folder::node_files(dir.parent()?.parent()?).ok()?;
+    let config = files.into_values().find_map(|file| Config::load(&file).ok())?;
+    Some(config.secrets.city_key)
 }
 
 /// Returns the members that replace the stored ones. Empty if those stay.

@@ -35,7 +35,7 @@ async fn restore(config: &Config, from: &Path, dir: &Path) -> anyhow::Result<(u6
     let (source, target) = (from.to_owned(), files.clone());
     let copied = tokio::task::spawn_blocking(move || raft::copy_newest_snapshot(&source, &target));
     copied.await?.with_context(|| from.display().to_string())?;
-    let replay = replay::begin(dir, &files, &replay::ALONE).await?;
+    let replay = replay::begin(dir, &files, &replay::alone(config)?).await?;
     fs::remove_dir_all(&files).with_context(|| files.display().to_string())?;
     let (index, at) = (replay.applied(), Timestamp(replay.at_ms()?));
     let city = replay.reader().view().city()?.context("the snapshot contains no city")?;

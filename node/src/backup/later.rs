@@ -67,6 +67,7 @@ const LISTED: [(&str, &[&str]); 4] = [
             "add_second_factor",
             "drop_second_factor",
             "reset_second_factor",
+            "return_account",
             "require_second_factor",
             "set_recovery_codes",
             "set_contact",
@@ -126,6 +127,7 @@ pub(super) struct RestoredMoment<'a> {
     pub(super) cold: Option<Arc<Places>>,
     /// Temporary folder for one later state.
     pub(super) scratch: &'a Path,
+    pub(super) storage: &'a storage::Settings,
 }
 
 impl RestoredMoment<'_> {
@@ -179,7 +181,8 @@ impl LaterChanges {
         let mut reached = None;
         let compared = Box::pin(async {
             let (_, last) =
-                replay::before(archive, (found, of), ReplayLimit::End, then.scratch).await?;
+                replay::before(archive, (found, of), ReplayLimit::End, then.scratch, then.storage)
+                    .await?;
             let replayed = replay::go_on(archive, of, &last, ReplayLimit::End).await;
             if let Some(places) = &then.cold {
                 attach_reader(places, &last.reader(), None)?;

@@ -94,6 +94,7 @@ struct Backup {
     /// Data folder of this node, in which a snapshot's files are linked while a full backup is
     /// made.
     data_dir: PathBuf,
+    storage_key: storage::Key,
 }
 
 /// Parts of the node that the backup tasks use.
@@ -136,6 +137,7 @@ impl Backup {
             history: own_history::OwnHistory::default(),
             tidying: Arc::default(),
             data_dir: config.node.data_dir.clone(),
+            storage_key: storage::Key::of_city(city_key),
             is_entered: false,
             config,
         }))

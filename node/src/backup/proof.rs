@@ -173,7 +173,8 @@ async fn restore_copy(
          free some space",
         needed.div_ceil(1 << 20)
     );
-    drill::run(&archive, &config, &scratch.join("state"), &replay::BESIDE_NODE).await?;
+    let settings = replay::beside_node(crate::settings::storage_key(&config.secrets.city_key)?);
+    drill::run(&archive, &config, &scratch.join("state"), &settings).await?;
     if let Some(fingerprint) = fingerprint {
         archive.note_proof(&fingerprint).await?;
     }

@@ -3,6 +3,7 @@
 use super::choosing::only_one;
 use anyhow::{Context, bail, ensure};
 use archive::{Archive, BaseBackup, Histories, History, segments_from};
+use cluster_config::Config;
 use data_encoding::HEXLOWER;
 use futures_util::StreamExt;
 use node_process::memory::budget;
@@ -12,18 +13,27 @@ use std::path::Path;
 
 /// Number of log segments that are read at once.
 const AT_ONCE: usize = 8;
-/// Storage settings for a restore. It runs without a node, and reads keys all over a large state.
-pub(super) const ALONE: storage::Settings =
-    storage::Settings { block_cache_bytes: 384 << 20, cached_records: 100_000 };
-/// Storage settings for reading a snapshot once, beside a running node.
-pub(super) const BESIDE_NODE: storage::Settings =
-    storage::Settings { block_cache_bytes: 32 << 20, cached_records: 10_000 };
 /// Start of the error message for a backup whose log is damaged.
 const CHOOSE: &str = "the log in the backup is incomplete: `fdctl backup verify` shows the entries \
     up to which the city can be restored, choose one with --index";
 const EARLIER: &str = "If `fdctl backup verify` shows an earlier entry, choose it with --index";
 /// Folder that holds the downloaded files of a full backup until they are opened.
 const FETCHED: &str = "restore-files";
+
+/// Returns the storage settings for a restore. It runs without a node, and reads keys all over a
+/// large state.
+///
+/// # Errors
+/// If `secrets.city_key` cannot be read.
+pub(super) fn alone(config: &Config) -> anyhow::Result<storage::Settings> {
+    let key = crate::settings::storage_key(&config.secrets.city_key)?;
+    Ok(storage::Settings { key, block_cache_bytes: 384 << 20, cached_records: 100_000 })
+}
+
+/// Returns the storage settings for reading a snapshot once, beside a running node.
+pub(super) fn beside_node(key: storage::Key) -> storage::Settings {
+    storage::Settings { key, block_cache_bytes: 32 << 20, cached_records: 10_000 }
+}
 
 /// Opens a copy of a snapshot in the new folder `dir`.
 ///
@@ -36,6 +46,7 @@ pub(super) async fn begin(
 ) -> anyhow::Result<Replay> {
     storage::private_folder(dir).with_context(|| dir.display().to_string())?;
     let settings = storage::Settings {
+        key: settings.key.clone(),
         block_cache_bytes: budget().scaled(settings.block_cache_bytes),
         cached_records: budget().scaled(settings.cached_records),
     };
@@ -84,6 +95,7 @@ pub(super) async fn before(
     (found, newest): (&Histories, &History),
     until: ReplayLimit,
     dir: &Path,
+    settings: &storage::Settings,
 ) -> anyhow::Result<(History, Replay)> {
     let mut next = Some(newest.clone());
     while let Some(history) = next {
@@ -94,7 +106,7 @@ pub(super) async fn before(
             }
             let fetched = match archive.base(at).await {
                 Ok(base) if matches!(until, ReplayLimit::Time(ms) if base.at_ms > ms) => continue,
-                Ok(base) => of_base(archive, &base, dir, &ALONE).await,
+                Ok(base) => of_base(archive, &base, dir, settings).await,
                 Err(error) => Err(error.into()),
             };
             match fetched {

@@ -153,7 +153,8 @@ impl FromBackup {
         let key_file = settings::vault_file_in(config, dir);
         let mut people = usable(config, keys_in(&[&key_file])?)?;
         self.check_vault(config).await.context(WITHOUT_KEYS)?;
-        let (history, replay) = state_at(&archive, (&found, &chosen), until, dir).await?;
+        let storage = &replay::alone(config)?;
+        let (history, replay) = state_at(&archive, (&found, &chosen), until, dir, storage).await?;
         let city = replay.reader().view().city()?;
         let city = city.context("the city was not founded yet at that moment")?;
         ensure!(city.number.0 == config.city.number, "this is the backup of {}", city.name);
@@ -171,6 +172,7 @@ impl FromBackup {
             currency,
             cold,
             scratch,
+            storage,
         };
         let (mut later, opened) = self.later(config, &archive, &found, &then).await?;
         let mut notes = Vec::new();
@@ -309,6 +311,7 @@ async fn state_at(
     (found, chosen): (&Histories, &History),
     until: ReplayLimit,
     dir: &Path,
+    storage: &storage::Settings,
 ) -> anyhow::Result<(History, Replay)> {
     let wanted = match until {
         ReplayLimit::Index(wanted) => wanted,
@@ -317,7 +320,7 @@ async fn state_at(
         ReplayLimit::Time(_) => 0,
     };
     tell("Downloading the state ...");
-    let (of, replay) = replay::before(archive, (found, chosen), until, dir).await?;
+    let (of, replay) = replay::before(archive, (found, chosen), until, dir, storage).await?;
     tell("Applying the log ...");
     replay::go_on(archive, &of, &replay, until).await?;
     let index = replay.applied();

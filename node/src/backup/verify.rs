@@ -62,8 +62,10 @@ impl Verification {
         if let (Some(scratch), Some(end), Some(newest)) = (scratch, end, newest) {
             let until = ReplayLimit::Index(end.last_index);
             let restored = async {
+                let settings = replay::alone(config)?;
                 let (of, newest) =
-                    replay::before(archive, (&histories, newest), until, scratch).await?;
+                    replay::before(archive, (&histories, newest), until, scratch, &settings)
+                        .await?;
                 replay::go_on(archive, &of, &newest, until).await.map(|()| newest)
             };
             match restored.await {

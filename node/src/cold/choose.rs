@@ -209,7 +209,7 @@ impl Chooser {
             ColdId::Order(id) => match ColdCase::load(&recent, id)? {
                 None => Candidate::Moved,
                 Some(mut case) if case.may_move(&case.claims(&recent)?, self.before) => {
-                    case.round_door();
+                    case.prepare_for_file();
                     Candidate::Ready(case.order.placed_at, ColdRows { cases: vec![case], ..empty })
                 }
                 Some(_) => Candidate::Unsettled,

@@ -36,7 +36,6 @@ use parking_lot::Mutex;
 use raft::CityHandle;
 use reads::ReadPlaces;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
 use storage::{CityView, Reader};
 
 /// Cold storage of a node, which follows the settings in the desk. Cheap to clone.
@@ -48,7 +47,6 @@ pub(crate) struct ColdStorage {
     metrics: Metrics,
     read_places: ReadPlaces,
     current: Arc<Mutex<Arc<SharedCold>>>,
-    is_compacting: Arc<AtomicBool>,
 }
 
 /// One version of the settings and places, and what this node knows about them.
@@ -90,7 +88,6 @@ impl ColdStorage {
             metrics: metrics.clone(),
             read_places: ReadPlaces::default(),
             current: Arc::new(Mutex::new(SharedCold::new(setup.file(), None))),
-            is_compacting: Arc::default(),
         };
         *storage.current.lock() = SharedCold::new(setup.file(), storage.attach(setup.file())?);
         storage.current();
@@ -144,13 +141,6 @@ impl ColdStorage {
     /// Judges the folders that were chosen in the desk.
     fn exposure(&self, city: &CityHandle) -> Option<String> {
         self.is_entered().then(|| Exposure::of_cold(&self.setup.current(), is_spread(city)))?
-    }
-
-    /// Ends a running compaction, so that the node can stop.
-    pub(crate) fn end_compaction(&self) {
-        if self.is_compacting.load(Ordering::SeqCst) {
-            self.reader.end_compactions();
-        }
     }
 }
 

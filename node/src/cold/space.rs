@@ -2,7 +2,6 @@
 //! backups shrink.
 
 use super::ColdTask;
-use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 /// Interval for looking at the amount that has moved, during a move.
@@ -42,9 +41,7 @@ async fn compact(task: &ColdTask) {
             return;
         }
         let reader = task.reader.clone();
-        task.storage.is_compacting.store(true, Ordering::SeqCst);
         task.long_reads.block(move || reader.compact(&step)).await;
-        task.storage.is_compacting.store(false, Ordering::SeqCst);
     }
     tracing::info!(before, bytes = task.reader.state_bytes(), "the state is compacted");
 }

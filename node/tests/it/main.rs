@@ -21,6 +21,7 @@ mod http;
 mod joining;
 mod live;
 mod mail_server;
+mod marks;
 mod menus;
 mod money;
 mod orders;

@@ -59,6 +59,28 @@ impl Node {
         }
     }
 
+    /// Checks that the sender of a Raft message has the same `secrets.city_key`. An empty node with
+    /// another one stops before it stores anything, so that correcting its key is enough.
+    ///
+    /// # Errors
+    /// The keys differ.
+    pub(crate) fn check_key(&self, route: &proto::Route) -> Result<(), Status> {
+        if route.key == 0 || route.key == self.writer.key().id() {
+            return Ok(());
+        }
+        let id = self.settings.node_id;
+        let caller = route.from;
+        if !self.has_data.load(Ordering::Acquire) {
+            self.gate.close();
+            self.stopped.send_replace(Some(format!(
+                "secrets.city_key is not the key of this city: node {caller} has another one. \
+                 Nothing was stored. Give all nodes the same key, then start again"
+            )));
+        }
+        let what = format!("nodes {id} and {caller} differ in secrets.city_key");
+        Err(Status::failed_precondition(what))
+    }
+
     /// Checks that the sender of a Raft message comes from the same founding as this node. An empty
     /// node that waits to be added adopts the sender's number. So does a member that has none,
     /// because it was added while it ran release 0.1.

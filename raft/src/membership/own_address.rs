@@ -97,7 +97,8 @@ async fn lead_to_one_place(one: &str, other: &str) -> bool {
 async fn check_alone(settings: &Settings, links: Links, folder: &Folder) -> Result<(), StartError> {
     let (id, addr) = (settings.node_id, settings.raft_addr.clone());
     let (city_id, founding) = (folder.city(), folder.founding());
-    let route = proto::Route { city_id, from: id, to: id, process: settings.process, founding };
+    let route =
+        proto::Route { city_id, from: id, to: id, process: settings.process, founding, key: 0 };
     let request = proto::HelloRequest { route: Some(route), founders: Vec::new() };
     // Asks twice, since a busy process can miss one request.
     for _ in 0..2 {

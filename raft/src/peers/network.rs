@@ -53,6 +53,8 @@ pub(crate) struct Peers {
     /// The runtime on which this node was started. All connections run on it, whichever runtime
     /// opens them.
     home: Handle,
+    /// Id of the key that encrypts this node's databases.
+    key: u64,
     /// Versions and supported feature levels of the peers' programs, as they report them.
     pub(crate) programs: Programs,
     pub(crate) heartbeats: Arc<Heartbeats>,
@@ -75,6 +77,7 @@ impl Peers {
             kept: log.kept(),
             shelf: machine.shelf.clone(),
             home: Handle::current(),
+            key: machine.writer.key().id(),
             programs: Programs::default(),
             heartbeats: Arc::default(),
             round_trips: RoundTrips::default(),
@@ -118,7 +121,7 @@ impl Peers {
     pub(crate) fn route(&self, to: u64) -> proto::Route {
         let Settings { node_id: from, process, .. } = *self.settings;
         let (city_id, founding) = (self.folder.city(), self.folder.founding());
-        proto::Route { city_id, from, to, process, founding }
+        proto::Route { city_id, from, to, process, founding, key: self.key }
     }
 }
 

@@ -131,6 +131,7 @@ impl Server {
         if node.has_left(from).map_err(stopped)? {
             return Err(Status::permission_denied(format!("node {from} has left the city")));
         }
+        node.check_key(route)?;
         node.check_founding(route).await?;
         Ok(node)
     }

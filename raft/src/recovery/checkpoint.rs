@@ -203,7 +203,7 @@ mod tests {
     /// entries.
     async fn starts(log: &[Entry], applied: &[Entry]) -> (Option<u64>, Option<u64>) {
         let dir = tempfile::tempdir().unwrap();
-        let (writer, _reader) = storage::open(dir.path(), &storage::Settings::default()).unwrap();
+        let (writer, _reader) = storage::open(dir.path(), &storage::Settings::for_tests()).unwrap();
         let writer = Arc::new(writer);
         append(&writer.log(), log).await;
         let mut machine = StateMachine::open(writer.clone(), 0, WallClock::default()).unwrap();

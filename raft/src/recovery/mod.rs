@@ -2,6 +2,7 @@
 
 pub(crate) mod backup_source;
 pub(crate) mod checkpoint;
+mod cleanup;
 pub(crate) mod compare;
 pub(crate) mod damage;
 pub(crate) mod repair;

@@ -96,6 +96,15 @@ pub(crate) fn has_evidence(dir: &Path) -> bool {
     dir.join(EVIDENCE).exists()
 }
 
+/// Removes the checkpoint of a state that was found to be wrong before this time. It has the data
+/// of people who were erased since.
+pub(crate) fn remove_evidence_before(dir: &Path, at_ms: i64) -> io::Result<()> {
+    if last(dir).is_some_and(|found_ms| found_ms < at_ms) {
+        snapshot::remove_dir(&dir.join(EVIDENCE))?;
+    }
+    Ok(())
+}
+
 /// Whether the state in this folder is known to be wrong.
 pub(crate) fn is_needed(dir: &Path) -> bool {
     dir.join(DIFFERS).exists()

@@ -161,7 +161,7 @@ impl SnapshotStore {
         self.keep_newest(KEPT)
     }
 
-    fn keep_newest(&self, count: usize) -> io::Result<()> {
+    pub(crate) fn keep_newest(&self, count: usize) -> io::Result<()> {
         let mut names = BTreeSet::new();
         for entry in fs::read_dir(&self.root)? {
             let name = entry?.file_name().to_string_lossy().into_owned();

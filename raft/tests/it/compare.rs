@@ -21,7 +21,7 @@ async fn start_eager(group: &mut Group, id: u64) {
 async fn tamper(group: &mut Group, id: u64, change: impl FnOnce(&Writer)) {
     group.same_history().await;
     group.shut_down(id).await;
-    let (writer, _reader) = storage::open(group.dir(id), &storage::Settings::default()).unwrap();
+    let (writer, _reader) = storage::open(group.dir(id), &storage::Settings::for_tests()).unwrap();
     change(&writer);
     writer.flush().unwrap();
 }

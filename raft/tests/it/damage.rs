@@ -50,7 +50,11 @@ async fn node_stops_after_finding_disk_damage_in_data_that_no_request_reads() {
 #[tokio::test(flavor = "multi_thread")]
 async fn node_with_an_unreadable_sector_stops_and_reports_the_place() {
     let (dir, disk) = (tempfile::tempdir().unwrap(), storage::MemoryDisk::new(1));
-    let few = storage::Settings { block_cache_bytes: 0, cached_records: 100 };
+    let few = storage::Settings {
+        block_cache_bytes: 0,
+        cached_records: 100,
+        ..storage::Settings::for_tests()
+    };
     let (writer, _reader) = storage::open_in_memory(&disk, dir.path(), &few).unwrap();
     disk.lose_a_sector();
     let city = raft::CityHandle::start(Group::new().settings(1), writer).await.unwrap();
@@ -82,7 +86,7 @@ async fn stored_state_that_is_newer_than_the_stored_log_does_not_count_as_disk_d
         group.shut_down(id).await;
     }
     {
-        let settings = storage::Settings::default();
+        let settings = storage::Settings::for_tests();
         let (writer, _reader) = storage::open(group.dir(ahead), &settings).unwrap();
         let log = writer.log();
         let (last, _) = log.last().unwrap().unwrap();

@@ -215,7 +215,11 @@ impl Group {
         log: Option<Handle>,
     ) -> Result<(), StartError> {
         let dir = self.dirs.entry(id).or_insert_with(|| tempfile::tempdir().expect("a directory"));
-        let cache = storage::Settings { block_cache_bytes: 8 << 20, cached_records: 1_000 };
+        let cache = storage::Settings {
+            block_cache_bytes: 8 << 20,
+            cached_records: 1_000,
+            ..storage::Settings::for_tests()
+        };
         let (writer, reader) = storage::open(dir.path(), &cache)?;
         let runtime = tokio::runtime::Builder::new_multi_thread()
             .worker_threads(1)
@@ -283,7 +287,7 @@ impl Group {
         drop((city, reader));
         // openraft's tasks end a moment after its core.
         let dir = self.dirs[&id].path().to_owned();
-        let is_free = move || storage::open(&dir, &storage::Settings::default()).is_ok();
+        let is_free = move || storage::open(&dir, &storage::Settings::for_tests()).is_ok();
         let freed = tokio::task::spawn_blocking(move || {
             let began = std::time::Instant::now();
             while !is_free() {

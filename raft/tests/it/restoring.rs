@@ -8,7 +8,7 @@ use std::time::Duration;
 
 /// Restores a city from the folder of a node, like `fdnode restore`.
 pub(crate) async fn restore(group: &Group, id: u64, members: &[Member]) -> std::io::Result<u64> {
-    let opened = storage::open(group.dir(id), &storage::Settings::default());
+    let opened = storage::open(group.dir(id), &storage::Settings::for_tests());
     let (writer, _reader) = opened.expect("nobody uses the folder");
     raft::restore(writer, members).await
 }

@@ -5,9 +5,14 @@
 //! at all, that an [`EngineSnapshot`] does not change, and that flushed data remains after a power
 //! failure. A program that uses only one engine has no cost for the choice, since an enum with one
 //! variant needs no branch.
+//!
+//! The rest of the crate uses an engine through a [`Database`], which encrypts its rows.
 
 mod background;
 mod changes;
+mod cipher;
+mod compression;
+mod database;
 #[cfg(all(test, feature = "memory"))]
 mod equivalence;
 #[cfg(feature = "memory")]
@@ -16,6 +21,9 @@ pub(crate) mod rocks;
 pub(crate) mod tuning;
 
 pub(crate) use changes::{RowChange, RowChanges};
+pub(crate) use cipher::Cipher;
+pub use cipher::Key;
+pub(crate) use database::{Database, DatabaseSnapshot, DecryptedRows};
 
 use crate::column::Column;
 use crate::error::Error;
@@ -95,7 +103,7 @@ macro_rules! ask {
 
 impl Engine {
     /// Passes the newest value of a key to `with`, without a copy.
-    pub(crate) fn read<R>(
+    fn read<R>(
         &self,
         column: Column,
         key: &[u8],
@@ -110,7 +118,7 @@ impl Engine {
     }
 
     /// Returns a consistent view of all current rows.
-    pub(crate) fn moment(&self) -> EngineSnapshot<'_> {
+    fn moment(&self) -> EngineSnapshot<'_> {
         match self {
             Self::Rocks(engine) => EngineSnapshot::Rocks(engine.moment()),
             #[cfg(feature = "memory")]
@@ -120,13 +128,13 @@ impl Engine {
 
     /// Writes changes. They are visible at once, and durable after the next flush of a state or
     /// sync of a log. Waits while the engine is overloaded.
-    pub(crate) fn write(&self, changes: &RowChanges) -> Result<(), Error> {
+    fn write(&self, changes: &RowChanges) -> Result<(), Error> {
         ask!(self, engine => engine.write(changes))
     }
 
     /// Writes changes if that is possible without waiting. Otherwise it writes nothing and returns
     /// false.
-    pub(crate) fn write_at_once(&self, changes: &RowChanges) -> Result<bool, Error> {
+    fn write_at_once(&self, changes: &RowChanges) -> Result<bool, Error> {
         ask!(self, engine => engine.write_at_once(changes))
     }
 
@@ -164,11 +172,20 @@ impl Engine {
     pub(crate) fn damage(&self) -> Option<&str> {
         ask!(self, engine => engine.damage())
     }
+
+    /// Returns RocksDB. `None` for the engine in memory, which has no files to compact.
+    pub(crate) fn rocks(&self) -> Option<&rocks::RocksEngine> {
+        match self {
+            Self::Rocks(engine) => Some(engine),
+            #[cfg(feature = "memory")]
+            Self::Memory(_) => None,
+        }
+    }
 }
 
 /// Consistent view of all rows at one moment.
 #[derive(Debug)]
-pub(crate) enum EngineSnapshot<'a> {
+enum EngineSnapshot<'a> {
     Rocks(rocks::RocksSnapshot<'a>),
     #[cfg(feature = "memory")]
     Memory(memory::MemorySnapshot<'a>),
@@ -176,7 +193,7 @@ pub(crate) enum EngineSnapshot<'a> {
 
 impl EngineSnapshot<'_> {
     /// Passes the value of a key to `with`, without a copy.
-    pub(crate) fn read<R>(
+    fn read<R>(
         &self,
         column: Column,
         key: &[u8],
@@ -187,7 +204,7 @@ impl EngineSnapshot<'_> {
 
     /// Returns the rows of a column from `from` up to but not including `end`. In a column with
     /// prefixes, a range within one prefix is faster.
-    pub(crate) fn rows(&self, column: Column, from: &[u8], end: Option<Vec<u8>>) -> Rows<'_> {
+    fn rows(&self, column: Column, from: &[u8], end: Option<Vec<u8>>) -> Rows<'_> {
         match self {
             Self::Rocks(moment) => Rows::Rocks(moment.rows(column, from, end)),
             #[cfg(feature = "memory")]
@@ -196,7 +213,7 @@ impl EngineSnapshot<'_> {
     }
 
     /// Returns the rows of a column from `from` on, without keeping them in the cache.
-    pub(crate) fn rows_once(&self, column: Column, from: &[u8]) -> Rows<'_> {
+    fn rows_once(&self, column: Column, from: &[u8]) -> Rows<'_> {
         match self {
             Self::Rocks(moment) => Rows::Rocks(moment.rows_once(column, from)),
             #[cfg(feature = "memory")]
@@ -205,7 +222,7 @@ impl EngineSnapshot<'_> {
     }
 
     /// Returns all rows of a column in reverse order.
-    pub(crate) fn rows_backwards(&self, column: Column) -> Rows<'_> {
+    fn rows_backwards(&self, column: Column) -> Rows<'_> {
         match self {
             Self::Rocks(moment) => Rows::Rocks(moment.rows_backwards(column)),
             #[cfg(feature = "memory")]
@@ -215,7 +232,7 @@ impl EngineSnapshot<'_> {
 }
 
 /// Iterator over the rows of an [`EngineSnapshot`].
-pub(crate) enum Rows<'a> {
+enum Rows<'a> {
     Rocks(rocks::RocksRows<'a>),
     #[cfg(feature = "memory")]
     Memory(memory::MemoryRows<'a>),

@@ -11,14 +11,13 @@ use rocksdb::{
     Direction, ErrorKind, FlushOptions, IteratorMode, Options, ReadOptions, ReadTier,
     SnapshotWithThreadMode, WriteBatch, WriteOptions,
 };
+use std::collections::BTreeSet;
 use std::fmt;
 use std::fs::{self, File};
 use std::io;
 use std::path::Path;
 use std::sync::OnceLock;
 
-/// Columns of a raft log.
-const OF_LOG: [Column; 2] = [Column::Log, Column::LogMeta];
 /// Size of the header that RocksDB adds to a batch, in bytes. It also adds some bytes per row.
 const BATCH_HEAD: usize = 12;
 const ROW_HEAD: usize = 12;
@@ -67,7 +66,7 @@ impl fmt::Debug for RocksEngine {
 
 impl RocksEngine {
     pub(crate) fn open_log(dir: &Path, buffer_bytes: usize) -> Result<Self, Error> {
-        check_columns("the raft log", dir, &OF_LOG)?;
+        check_columns("the raft log", dir, &Column::OF_LOG)?;
         let families = [
             ColumnFamilyDescriptor::new(Column::Log.name(), tuning::log_column(buffer_bytes)),
             ColumnFamilyDescriptor::new(Column::LogMeta.name(), Options::default()),
@@ -75,7 +74,7 @@ impl RocksEngine {
         let db = DB::open_cf_descriptors(&tuning::log(), dir, families)
             .map_err(refused("open the raft log"))?;
         let patient = WriteOptions::default();
-        Ok(Self { db, columns: &OF_LOG, patient, damage: OnceLock::new() })
+        Ok(Self { db, columns: &Column::OF_LOG, patient, damage: OnceLock::new() })
     }
 
     pub(crate) fn open_state(dir: &Path, create: bool, cache: &BlockCache) -> Result<Self, Error> {
@@ -215,6 +214,24 @@ impl RocksEngine {
         self.db.live_files().unwrap_or_default().iter().map(|file| file.size as u64).sum()
     }
 
+    /// Returns the names of all files with rows.
+    pub(crate) fn file_names(&self) -> Result<BTreeSet<String>, Error> {
+        let files = self.db.live_files().map_err(refused("list the files of a database"))?;
+        Ok(files.into_iter().map(|file| file.name).collect())
+    }
+
+    /// Returns a number that grows with each written row.
+    pub(crate) fn sequence(&self) -> u64 {
+        self.db.latest_sequence_number()
+    }
+
+    /// Returns true if an open view began before a [`Self::sequence`]. Compactions keep its rows.
+    pub(crate) fn has_view_before(&self, sequence: u64) -> Result<bool, Error> {
+        let number = |name| self.db.property_int_value(name).map_err(refused("find open views"));
+        let has_views = number("rocksdb.num-snapshots")? > Some(0);
+        Ok(has_views && number("rocksdb.oldest-snapshot-sequence")? < Some(sequence))
+    }
+
     /// Returns the first keys of the files in a column's deepest level, in order.
     pub(crate) fn file_starts(&self, column: Column) -> Vec<Vec<u8>> {
         let mut files = self.db.live_files().unwrap_or_default();
@@ -343,6 +360,27 @@ impl Iterator for RocksRows<'_> {
     fn next(&mut self) -> Option<Self::Item> {
         self.rows.next().map(|row| row.map_err(self.engine.unread("scan rows")))
     }
+}
+
+/// Returns the keys and values of any database as they are stored, after RocksDB has decompressed
+/// them. For tests that search files.
+///
+/// # Errors
+/// The folder has no database.
+#[cfg(feature = "search-files")]
+pub fn stored_bytes(dir: &Path) -> Result<Vec<u8>, Error> {
+    let options = Options::default();
+    let names = DB::list_cf(&options, dir).map_err(refused("list the columns"))?;
+    let db = DB::open_cf_for_read_only(&options, dir, &names, false).map_err(refused("open"))?;
+    let mut bytes = Vec::new();
+    for family in names.iter().filter_map(|name| db.cf_handle(name)) {
+        for row in db.iterator_cf(family, IteratorMode::Start) {
+            let (key, value) = row.map_err(refused("scan rows"))?;
+            bytes.extend_from_slice(&key);
+            bytes.extend_from_slice(&value);
+        }
+    }
+    Ok(bytes)
 }
 
 /// Links SST files, which are immutable. Copies the other files of RocksDB, which it rewrites when

@@ -2,7 +2,7 @@
 //! the file `raft-log.mark`. Waiting callers may be informed only after both steps.
 
 use super::told;
-use crate::engine::Engine;
+use crate::engine::Database;
 use crate::mark::{LogExtent, MarkFile};
 use parking_lot::Mutex;
 use std::io;
@@ -10,7 +10,7 @@ use std::io;
 /// Database of the raft log, with the positions up to which it is written and confirmed as durable.
 #[derive(Debug)]
 pub(super) struct DurableLog {
-    pub(super) engine: Engine,
+    pub(super) database: Database,
     pub(super) written: Mutex<WrittenExtent>,
     pub(super) mark: MarkFile,
 }
@@ -31,14 +31,14 @@ impl DurableLog {
     /// and the number of votes that it covers.
     pub(super) fn begin_sync(&self) -> io::Result<WrittenExtent> {
         let before = *self.written.lock();
-        self.engine.begin_sync().map_err(told)?;
+        self.database.engine().begin_sync().map_err(told)?;
         Ok(before)
     }
 
     /// Syncs the log once, then writes its confirmed end to the mark file. After an error it must
     /// never be called again, since the kernel may have dropped the dirty pages.
     pub(super) fn end_sync(&self, before: &WrittenExtent) -> io::Result<()> {
-        self.engine.end_sync().map_err(told)?;
+        self.database.engine().end_sync().map_err(told)?;
         let mut now = self.written.lock();
         if now.truncations == before.truncations {
             self.mark.raise(before.reach)?;

@@ -12,7 +12,7 @@ mod task;
 mod thread;
 
 use crate::column::Column;
-use crate::engine::{Disk, Engine, RowChanges};
+use crate::engine::{Cipher, Database, Disk, RowChanges};
 use crate::error::Error;
 use crate::mark::{LogExtent, MarkFile};
 use durable::{DurableLog, WrittenExtent};
@@ -20,6 +20,7 @@ use parking_lot::Mutex;
 use std::io;
 use std::path::Path;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 /// Key of raft's vote in the column `meta`. The storage does not interpret the keys there, except
 /// this one and [`VOTES`], with which it detects a lost vote.
@@ -31,7 +32,10 @@ const VOTES: &str = "storage.votes";
 /// marker.
 const PURGED_INDEX: &str = "storage.purged_index";
 const FORMAT_KEY: &str = "storage.format";
-const FORMAT: u8 = 1;
+/// Format of a log whose entries are all plain.
+const PLAIN_FORMAT: u8 = 1;
+/// Format of a log from its first encrypted entry on.
+const FORMAT: u8 = 2;
 const DOING: &str = "the raft log";
 
 /// Called once, after the `fdatasync` that includes the write, or with its error.
@@ -49,6 +53,8 @@ struct SharedLog {
     // dropped.
     syncs: Syncs,
     durable: Arc<DurableLog>,
+    /// True once this process has stored [`FORMAT`].
+    has_stored_format: AtomicBool,
 }
 
 /// Background thread or task that syncs the raft log and informs the waiting callers.
@@ -72,15 +78,32 @@ impl Syncs {
 impl LogDb {
     /// Opens the log in `dir`. Compares it with the extent that was recorded in the file `mark`, to
     /// find lost data.
-    pub(crate) fn open(disk: &Disk, dir: &Path, mark: &Path) -> Result<Self, Error> {
-        let engine = disk.open_log(dir)?;
-        check_format(&engine)?;
-        let reach = reach_of(&engine)?;
+    pub(crate) fn open(
+        disk: &Disk,
+        cipher: &Arc<Cipher>,
+        dir: &Path,
+        mark: &Path,
+    ) -> Result<Self, Error> {
+        let database = Database::new(disk.open_log(dir)?, cipher);
+        check_format(&database)?;
+        let reach = reach_of(&database)?;
         let (mark, promised) = MarkFile::open(mark, reach)?;
         let written = Mutex::new(WrittenExtent { reach, promised, truncations: 0 });
-        let durable = Arc::new(DurableLog { engine, written, mark });
+        let durable = Arc::new(DurableLog { database, written, mark });
         let syncs = Syncs::start(disk, &durable)?;
-        Ok(Self { shared: Arc::new(SharedLog { syncs, durable }) })
+        let has_stored_format = AtomicBool::new(false);
+        Ok(Self { shared: Arc::new(SharedLog { syncs, durable, has_stored_format }) })
+    }
+
+    /// Returns true if new entries and rows of the state are encrypted.
+    pub fn is_encrypted(&self) -> bool {
+        self.database().cipher().is_on()
+    }
+
+    /// Encrypts from now on, because the next entries belong to a level that the state has not
+    /// reached yet.
+    pub fn begin_encryption(&self) {
+        self.database().cipher().switch_on();
     }
 
     /// Appends entries. They can be read on return. They are durable only after a later call of
@@ -105,6 +128,9 @@ impl LogDb {
             changes.put(Column::Log, index.to_be_bytes(), value);
         }
         drop(entries);
+        if self.is_encrypted() && !self.shared.has_stored_format.swap(true, Ordering::Relaxed) {
+            changes.put(Column::LogMeta, FORMAT_KEY, [FORMAT]);
+        }
         self.write(changes).await?;
         self.shared.durable.written.lock().reach.end = end;
         Ok(())
@@ -148,7 +174,7 @@ impl LogDb {
     /// # Errors
     /// The engine could not read, and the node stops.
     pub fn get_meta(&self, key: &'static str) -> io::Result<Option<Vec<u8>>> {
-        let found = self.engine().read(Column::LogMeta, key.as_bytes(), <[u8]>::to_vec);
+        let found = self.database().read(Column::LogMeta, key.as_bytes(), <[u8]>::to_vec);
         found.map_err(told)
     }
 
@@ -165,7 +191,7 @@ impl LogDb {
     /// # Errors
     /// The engine could not read, and the node stops.
     pub fn newest(&self, count: usize) -> io::Result<Vec<(u64, Vec<u8>)>> {
-        let moment = self.engine().moment();
+        let moment = self.database().moment();
         let rows = moment.rows_backwards(Column::Log).take(count);
         rows.map(|row| {
             let (key, value) = row.map_err(told)?;
@@ -180,7 +206,7 @@ impl LogDb {
     /// The engine could not read, and the node stops.
     pub fn read(&self, start: u64, end: u64, max_bytes: usize) -> io::Result<Vec<Vec<u8>>> {
         let (mut out, mut bytes) = (Vec::new(), 0);
-        let moment = self.engine().moment();
+        let moment = self.database().moment();
         let end = Some(end.to_be_bytes().to_vec());
         for row in moment.rows(Column::Log, &start.to_be_bytes(), end) {
             let (_, value) = row.map_err(told)?;
@@ -228,48 +254,52 @@ impl LogDb {
         Ok(())
     }
 
-    pub(crate) fn engine(&self) -> &Engine {
-        &self.shared.durable.engine
+    pub(crate) fn database(&self) -> &Database {
+        &self.shared.durable.database
     }
 
     /// Writes without waiting if possible, and on the blocking pool otherwise. A write stall must
     /// never block a tokio worker.
     async fn write(&self, changes: RowChanges) -> io::Result<()> {
-        if self.engine().write_at_once(&changes).map_err(told)? {
+        if self.database().write_at_once(&changes).map_err(told)? {
             return Ok(());
         }
         let durable = self.shared.durable.clone();
-        tokio::task::spawn_blocking(move || durable.engine.write(&changes))
+        tokio::task::spawn_blocking(move || durable.database.write(&changes))
             .await
             .map_err(io::Error::other)?
             .map_err(told)
     }
 }
 
-fn check_format(engine: &Engine) -> Result<(), Error> {
-    let found = engine.read(Column::LogMeta, FORMAT_KEY.as_bytes(), <[u8]>::to_vec)?;
+fn check_format(database: &Database) -> Result<(), Error> {
+    let found = database.read(Column::LogMeta, FORMAT_KEY.as_bytes(), <[u8]>::to_vec)?;
     match found.as_deref() {
         None => {
             let mut changes = RowChanges::default();
-            changes.put(Column::LogMeta, FORMAT_KEY, [FORMAT]);
-            engine.write(&changes)
+            changes.put(Column::LogMeta, FORMAT_KEY, [PLAIN_FORMAT]);
+            database.write(&changes)
         }
         Some(&[found]) if found > FORMAT => {
             Err(Error::NewerFormat { what: DOING, found, supported: FORMAT })
         }
-        Some(&[FORMAT]) => Ok(()),
+        Some(&[PLAIN_FORMAT]) => Ok(()),
+        Some(&[FORMAT]) => {
+            database.cipher().switch_on();
+            Ok(())
+        }
         Some(other) => {
             Err(Error::Corrupt { what: DOING, detail: format!("its format is {other:?}") })
         }
     }
 }
 
-fn reach_of(engine: &Engine) -> Result<LogExtent, Error> {
+fn reach_of(database: &Database) -> Result<LogExtent, Error> {
     let number = |key: &str| -> Result<Option<u64>, Error> {
-        let index = engine.read(Column::LogMeta, key.as_bytes(), index_of)?;
+        let index = database.read(Column::LogMeta, key.as_bytes(), index_of)?;
         index.transpose().map_err(Error::io(DOING))
     };
-    let last = engine.moment().rows_backwards(Column::Log).next().transpose()?;
+    let last = database.moment().rows_backwards(Column::Log).next().transpose()?;
     let last = last.map(|(key, _)| index_of(&key).map_err(Error::io(DOING))).transpose()?;
     let behind = |index: Option<u64>| index.map_or(0, |index| index + 1);
     let end = behind(last).max(behind(number(PURGED_INDEX)?));
@@ -291,6 +321,7 @@ fn told(error: Error) -> io::Error {
         | Error::Quarantined { .. }
         | Error::NewerFormat { .. }
         | Error::UnknownColumn { .. }
+        | Error::WrongKey
         | Error::LogStopped
         | Error::BehindRetention { .. }
         | Error::Cold(_)

@@ -4,6 +4,7 @@
 
 mod audit;
 mod city;
+mod encryption;
 #[path = "on_rocks.rs"]
 mod engine;
 mod feed;

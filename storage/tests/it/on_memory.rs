@@ -8,7 +8,7 @@ use storage::{Error, MemoryDisk, Reader, Settings, Writer};
 static DISK: LazyLock<MemoryDisk> = LazyLock::new(|| MemoryDisk::new(1));
 
 pub(crate) fn settings() -> Settings {
-    Settings { block_cache_bytes: 0, cached_records: 1_000 }
+    Settings { block_cache_bytes: 0, cached_records: 1_000, ..Settings::for_tests() }
 }
 
 pub(crate) fn open(dir: &Path) -> Result<(Writer, Reader), Error> {

@@ -52,6 +52,7 @@ pub(crate) const SOAK: &[Pattern] = &[
     Named("node", "evenings"),
     Named("node", "mornings"),
     Named("node", "years"),
+    Named("node", "with_a_recovery_file"),
 ];
 pub(crate) const WITH_PEERS: &[Pattern] = &[
     Program("archive", "s3"),

@@ -11,6 +11,7 @@ use crate::metadata::Dependency;
 const OWNERS: &[(&str, &[&str])] = &[
     ("rocksdb", &["storage"]),
     ("rpds", &["storage"]),
+    ("zstd", &["storage"]),
     ("rmp-serde", &["storage"]),
     ("tantivy", &["search"]),
     // For search, and for names in menu files, on maps and on papers.

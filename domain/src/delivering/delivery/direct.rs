@@ -8,7 +8,6 @@ use crate::event::Event;
 use crate::field;
 use crate::ids::{CourierId, DeliveryId};
 use crate::level::Level;
-use crate::limits::TEXT_LETTERS;
 use crate::order::case::OrderCase;
 use crate::order::ending::OrderEnding;
 use crate::order::{PinKind, Situation};
@@ -61,7 +60,7 @@ pub(crate) fn direct_delivery(
 ) -> Result<Outcome, Stop> {
     let DirectDelivery { delivery_id, to, reason } = command;
     require_operator(city, actor, OperatorRole::Support)?;
-    field::letters("/reason", &reason, 0..=TEXT_LETTERS)?;
+    field::newer_reason(stamp.level, &reason, 0)?;
     let delivery = city.delivery(delivery_id)?.ok_or(Rejection::DeliveryUnknown)?;
     let mut case =
         OrderCase::load(city, stamp, delivery.order_id)?.ok_or(Rejection::DeliveryUnknown)?;

@@ -12,7 +12,7 @@ use crate::entry::{Actor, Stamp};
 use crate::field;
 use crate::ids::{CourierId, DeliveryId, OrderId};
 use crate::level::Level;
-use crate::limits::{NO_PROGRESS_MS, TEXT_LETTERS};
+use crate::limits::NO_PROGRESS_MS;
 use crate::order::case::OrderCase;
 use crate::outcome::{Changes, Outcome, Stop};
 use crate::rejection::Rejection;
@@ -105,7 +105,7 @@ pub(crate) fn unassign_delivery(
         return Err(Rejection::Forbidden.into());
     }
     let delivery = city.delivery(delivery_id)?.ok_or(Rejection::DeliveryUnknown)?;
-    field::letters("/reason", &reason, 0..=TEXT_LETTERS)?;
+    field::newer_reason(stamp.level, &reason, 0)?;
     let mut case =
         OrderCase::load(city, stamp, delivery.order_id)?.ok_or(Rejection::DeliveryUnknown)?;
     case.order().stop_repeat(key)?;

@@ -18,7 +18,6 @@ use crate::field;
 use crate::ids::{CourierId, DeliveryId};
 use crate::ledger::order_end::{charge_commission, worth};
 use crate::ledger::{Holder, LedgerKind, Payee, PostingKind};
-use crate::limits::TEXT_LETTERS;
 use crate::money::Money;
 use crate::order::case::OrderCase;
 use crate::order::{Bill, Order, Situation, StepKind};
@@ -112,7 +111,7 @@ pub(super) fn rescue_delivery(
 ) -> Result<Outcome, Stop> {
     let RescueDelivery { delivery_id, from, by, pay_courier, reason } = command;
     require_operator(city, actor, OperatorRole::Support)?;
-    field::letters("/reason", &reason, 0..=TEXT_LETTERS)?;
+    field::newer_reason(stamp.level, &reason, 0)?;
     let delivery = city.delivery(delivery_id)?.ok_or(Rejection::DeliveryUnknown)?;
     let mut case =
         OrderCase::load(city, stamp, delivery.order_id)?.ok_or(Rejection::DeliveryUnknown)?;

@@ -180,6 +180,20 @@ impl Payment {
     }
 }
 
+impl Payment {
+    /// Removes the card's token and the payer's details. Refunds need only the gateway's reference.
+    pub(crate) fn forget_payer(&mut self) {
+        self.action_url = None;
+        match &mut self.method {
+            Method::Card { token } | Method::Wallet { token } | Method::SingleUse { token } => {
+                token.clear();
+            }
+            Method::Local(local) => local.payer = crate::sealed::Sealed::default(),
+            Method::Cash => {}
+        }
+    }
+}
+
 /// Payment method. Contains the gateway's token of a card, never its number.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Method {

@@ -57,6 +57,9 @@ pub struct PayeeTerms {
     /// Own commission that applies from a later time on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next_commission: Option<(Timestamp, Option<i64>)>,
+    /// `None` unless the owner is a courier who was erased.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub former: Option<super::FormerCourier>,
 }
 
 /// A bank account.
@@ -146,6 +149,7 @@ impl PayeeTerms {
             tax: None,
             employment: Default::default(),
             next_commission: None,
+            former: None,
         };
         Ok(city.payee(owner)?.map_or(none, Arc::unwrap_or_clone))
     }

@@ -14,6 +14,7 @@ pub(crate) mod account;
 pub(crate) mod company;
 mod company_name;
 pub(crate) mod file;
+pub(crate) mod former_courier;
 pub(crate) mod run;
 pub(crate) mod settle;
 pub(crate) mod tax_details;
@@ -27,6 +28,7 @@ pub use account::{
 pub use company::{Companies, FormerCompany, SetRestaurantCompany, is_of_former_company};
 pub use company_name::CompanyName;
 pub use file::{DownloadFile, FileDownload, FileTerms, ReleaseRun};
+pub use former_courier::FormerCourier;
 pub use run::{MakeRun, Obstacle, PayoutRun, RunLine, route_of};
 pub use settle::{SettlePayout, SettleRun};
 pub use tax_details::{Employment, SealedTaxDetails, SetTaxDetails, may_see_tax_details};

@@ -1,6 +1,6 @@
 //! The door of a delivery, whose position cold storage and erasures round.
 
-use crate::account::erase::square;
+use crate::account::erase_orders::square;
 use crate::position::Position;
 use crate::sealed::Sealed;
 use serde::{Deserialize, Serialize};

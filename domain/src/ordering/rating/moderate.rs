@@ -9,7 +9,6 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::ids::{RatingId, RestaurantId};
 use crate::level::Level;
-use crate::limits::TEXT_LETTERS;
 use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
 use crate::rating::withdraw::{needs_recount, recount};
 use crate::rejection::Rejection;
@@ -99,7 +98,7 @@ pub(crate) fn moderate_review(
 ) -> Result<Outcome, Stop> {
     let ModerateReview { rating_id, text_hidden, reply_hidden, reason } = command;
     require_operator(city, actor, OperatorRole::Support)?;
-    field::letters("/reason", &reason, 1..=TEXT_LETTERS)?;
+    field::newer_reason(stamp.level, &reason, 1)?;
     if text_hidden.or(reply_hidden).is_none() {
         return Err(field::invalid("/text_hidden", "given, unless reply_hidden is").into());
     }

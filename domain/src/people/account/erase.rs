@@ -5,33 +5,29 @@
 //! log, snapshots and backups cannot be decrypted without the key (docs/adr/0018-vault.md).
 
 use super::attempts::{may_use_password, since_from};
+use super::erase_orders::{clear_orders, drop_claims};
 use super::erased_contact::remember_login;
 use super::visit::{Home, SeenAtHome};
 use super::{Account, Erasure, NO_REQUEST, OperatorRole, Team};
 use crate::Rule;
 use crate::authority::{is_operator, person};
-use crate::cold::{ColdId, ListedStub, hot_order, stub_of};
+use crate::cold::hot_order;
 use crate::courier::online::end_shift;
-use crate::deadline::{Deadline, Due};
-use crate::delivery::Delivery;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::fraud::{TraceKey, Traces};
-use crate::ids::{AccountId, RatingId};
-use crate::image::ImageHash;
+use crate::ids::AccountId;
 use crate::ledger::{Holder, balance_of};
 use crate::level::Level;
 use crate::limits::{OWN_ORDERS_LOOKED_AT, TEXT_LETTERS};
 use crate::moderation::Ban;
 use crate::notice::Preferences;
 use crate::notice::phone::drop_phone_of;
-use crate::order::Order;
 use crate::outcome::{Changes, Outcome, Stop, Write};
-use crate::position::Position;
+use crate::payout::former_courier::keep_for_pay_and_law;
 use crate::rejection::Rejection;
 use crate::sealed::{Digest, Sealed};
-use crate::tracking::delete_trail;
 use crate::view::{OrderOwner, Unreadable, View};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
@@ -50,11 +46,14 @@ pub struct ErasePerson {
     /// [`super::Attempts`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub from: Option<Digest>,
+    /// A courier's name, encrypted with the city's key, for the payroll and the report on sellers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub courier_name: Option<Sealed>,
 }
 
 impl ErasePerson {
     pub(crate) fn since(&self) -> Level {
-        since_from(self.from)
+        if self.courier_name.is_some() { Level::SIX } else { since_from(self.from) }
     }
 }
 
@@ -64,7 +63,7 @@ pub(crate) fn erase_person(
     actor: &Actor,
     command: ErasePerson,
 ) -> Result<Outcome, Stop> {
-    let ErasePerson { account_id, reason, password, from } = command;
+    let ErasePerson { account_id, reason, password, from, courier_name } = command;
     let own = person(actor) == Some(account_id);
     if !own && !is_operator(city, actor, OperatorRole::Operator)? {
         return Err(Rejection::AccountUnknown.into());
@@ -81,10 +80,11 @@ pub(crate) fn erase_person(
         may_use_password(city, stamp, &account, from)?;
     }
     field::letters("/reason", reason.as_deref().unwrap_or(""), 0..=TEXT_LETTERS)?;
+    courier_name.iter().try_for_each(|name| field::sealed("/name", name))?;
     if let Some(why) = erasure_obstacle(city, &account)? {
         return Err(why.into());
     }
-    Ok(erase(city, stamp, account)?)
+    Ok(erase_keeping(city, stamp, account, courier_name)?)
 }
 
 /// Erases a person's data, even if they have open orders or deliveries.
@@ -92,6 +92,30 @@ pub(crate) fn erase(
     city: &impl View,
     stamp: &Stamp,
     account: Arc<Account>,
+) -> Result<Outcome, Unreadable> {
+    erase_keeping(city, stamp, account, None)
+}
+
+/// Removes what an erasure below level 6 has left.
+pub(crate) fn complete_erasure(
+    city: &impl View,
+    stamp: &Stamp,
+    account: Arc<Account>,
+) -> Result<Outcome, Unreadable> {
+    let mut changes = Changes::new(stamp);
+    clear_orders(city, &mut changes, account.id, 0)?;
+    drop_claims(city, &mut changes, account.id)?;
+    let erased = account.erased.map(|erasure| Erasure { is_full: true, ..erasure });
+    let account = Account { erased, revision: stamp.index, ..Arc::unwrap_or_clone(account) };
+    changes.write(Write::Account(Arc::new(account)));
+    Ok(changes.yes())
+}
+
+fn erase_keeping(
+    city: &impl View,
+    stamp: &Stamp,
+    account: Arc<Account>,
+    courier_name: Option<Sealed>,
 ) -> Result<Outcome, Unreadable> {
     let account_id = account.id;
     let mut changes = Changes::new(stamp);
@@ -107,9 +131,13 @@ pub(crate) fn erase(
         courier.decision = None;
         courier.tracker = None;
         courier.revision = stamp.index;
+        let was_employed = !courier.costs.is_empty();
         changes.write(Write::Courier(Arc::new(courier)));
         let owner = Holder::Courier(courier_id);
-        if city.payee(owner)?.is_some() {
+        let has_worked = was_employed || city.balance(owner)?.is_some();
+        if has_worked && stamp.level.has(Rule::FullErasure) {
+            keep_for_pay_and_law(city, &mut changes, courier_id, courier_name)?;
+        } else if city.payee(owner)?.is_some() {
             changes.write(Write::DropPayeeTerms(owner));
         }
     }
@@ -129,7 +157,10 @@ pub(crate) fn erase(
     if city.belongings(account_id)?.is_some() {
         changes.write(Write::DropBelongings(account_id));
     }
-    remove_personal_texts(city, &mut changes, account_id, 0)?;
+    clear_orders(city, &mut changes, account_id, 0)?;
+    if stamp.level.has(Rule::FullErasure) {
+        drop_claims(city, &mut changes, account_id)?;
+    }
     remove_fraud_traces(city, &mut changes, &account)?;
     for login in account.logins() {
         remember_login(city, &mut changes, account_id, login)?;
@@ -176,119 +207,6 @@ pub fn erasure_obstacle(
     let waits =
         cash.is_some_and(|it| it.amount.0 > 0) && Level::of(city)?.has(Rule::ErasureKeepsDebts);
     Ok(waits.then_some(Rejection::CashHeld))
-}
-
-/// Removes personal data from the next batch of the person's orders.
-pub(crate) fn continue_erasure(
-    city: &impl View,
-    stamp: &Stamp,
-    deadline: Deadline,
-    account_id: AccountId,
-    done: u32,
-) -> Result<Outcome, Stop> {
-    if city.account(account_id)?.is_none_or(|account| account.is_anybody()) {
-        return Err(Rejection::NotDue.into());
-    }
-    let mut changes = Changes::new(stamp);
-    changes.write(Write::DropDeadline(deadline));
-    remove_personal_texts(city, &mut changes, account_id, done)?;
-    Ok(changes.yes())
-}
-
-/// Deletes rating texts, delivery photos and trails, and rounds the address to a square kilometre.
-/// The newest orders are changed at once, older ones in later log entries. An erased person places
-/// no orders, so the list does not change between the batches.
-fn remove_personal_texts(
-    city: &impl View,
-    changes: &mut Changes,
-    account_id: AccountId,
-    done: u32,
-) -> Result<(), Unreadable> {
-    let stamp = changes.stamp();
-    let from = usize::try_from(done).unwrap_or(usize::MAX);
-    let until = from.saturating_add(OWN_ORDERS_LOOKED_AT);
-    let orders = city.newest_orders(OrderOwner::Customer(account_id), until)?;
-    if orders.len() == until {
-        let done = u32::try_from(until).unwrap_or(u32::MAX);
-        let due = Due::ErasureGoesOn(account_id, done);
-        changes.write(Write::Deadline(Deadline { due_at: stamp.at, due }));
-    }
-    for id in orders.into_iter().skip(from) {
-        if let Some(rating) = city.rating(RatingId::of(id))?
-            && rating.words != Sealed::default()
-        {
-            let mut rating = Arc::unwrap_or_clone(rating);
-            rating.words = Sealed::default();
-            rating.revision = stamp.index;
-            changes.write(Write::Rating(Arc::new(rating)));
-        }
-        // A trail ends at the customer's door.
-        delete_trail(city, changes, id)?;
-        if let Some(stub) = stub_of(city, ColdId::Order(id))? {
-            // The file has a rounded door, and its texts cannot be read without the person's key.
-            if let Some(ListedStub::Order { proofs, .. }) = &stub.listed {
-                drop_proofs(city, changes, account_id, proofs.iter().copied())?;
-            }
-            continue;
-        }
-        let Some(order) = city.order(id)? else { continue };
-        if let Some(delivery) = order.delivery_id.map(|id| city.delivery(id)).transpose()?.flatten()
-        {
-            let mut delivery = Arc::unwrap_or_clone(delivery);
-            drop_proofs(city, changes, account_id, delivery.proven.pictures())?;
-            clear_delivery(&mut delivery);
-            delivery.revision = stamp.index;
-            changes.write(Write::Delivery(Arc::new(delivery)));
-        }
-        let mut order = Arc::unwrap_or_clone(order);
-        clear_order(&mut order);
-        order.revision = stamp.index;
-        changes.write(Write::Order(Arc::new(order)));
-    }
-    Ok(())
-}
-
-/// Deletes the pictures of a delivery to an erased customer.
-pub(crate) fn drop_proofs(
-    city: &impl View,
-    changes: &mut Changes,
-    customer_id: AccountId,
-    pictures: impl IntoIterator<Item = ImageHash>,
-) -> Result<(), Unreadable> {
-    for hash in pictures {
-        // An image encrypted with the courier's key may also show somebody else's door.
-        if city.image(hash)?.is_some_and(|image| image.keyed_to() == customer_id) {
-            changes.write(Write::DropImage(hash));
-        }
-    }
-    Ok(())
-}
-
-/// Removes the customer's personal data from an order.
-pub(crate) fn clear_order(order: &mut Order) {
-    if let Some(destination) = &mut order.destination {
-        destination.position = square(destination.position);
-        destination.address = Sealed::default();
-    }
-    order.note = Sealed::default();
-    order.contact = None;
-    order.allergies = None;
-    order.phone_tag = None;
-    order.corrections.messages.clear();
-    (order.corrections.proposed, order.kind.caller) = (None, None);
-}
-
-/// Removes the customer's personal data from a delivery.
-pub(crate) fn clear_delivery(delivery: &mut Delivery) {
-    delivery.drop = square(delivery.drop);
-    (delivery.proven.photo, delivery.proven.signature) = (None, None);
-}
-
-/// Rounds a position to about a square kilometre.
-pub(crate) fn square(at: Position) -> Position {
-    const COARSE_E7: i32 = 100_000;
-    let coarse = |e7: i32| e7 - e7.rem_euclid(COARSE_E7);
-    Position { lat_e7: coarse(at.lat_e7), lng_e7: coarse(at.lng_e7) }
 }
 
 /// Deletes what the fraud rules know about the person. Hashes of addresses are deleted, because
@@ -338,7 +256,11 @@ fn without_personal_data(stamp: &Stamp, account: Account) -> Account {
         operator: None,
         home: account.home.map(|home| Home { seen: SeenAtHome::default(), ..home }),
         admitted: Vec::new(),
-        erased: Some(Erasure { at: stamp.at, index: stamp.index }),
+        erased: Some(Erasure {
+            at: stamp.at,
+            index: stamp.index,
+            is_full: stamp.level.has(Rule::FullErasure),
+        }),
         revision: stamp.index,
         ..account
     }

@@ -6,7 +6,6 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::AccountId;
-use crate::limits::TEXT_LETTERS;
 use crate::outcome::{Changes, Outcome, Stop};
 use crate::rejection::Rejection;
 use crate::view::View;
@@ -37,7 +36,7 @@ pub(crate) fn export_person(
     if city.account(account_id)?.is_none_or(|account| !account.is_anybody()) {
         return Err(Rejection::AccountUnknown.into());
     }
-    field::letters("/reason", reason.as_deref().unwrap_or(""), 0..=TEXT_LETTERS)?;
+    field::newer_reason(stamp.level, reason.as_deref().unwrap_or(""), 0)?;
     let mut changes = Changes::new(stamp);
     changes.event(Event::AccountExported { account_id });
     Ok(changes.yes())

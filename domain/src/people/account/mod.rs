@@ -6,6 +6,7 @@ pub(crate) mod belongings;
 mod bound;
 pub(crate) mod code;
 pub(crate) mod erase;
+pub(crate) mod erase_orders;
 pub(crate) mod erased_contact;
 pub(crate) mod export;
 pub(crate) mod find;
@@ -48,6 +49,7 @@ pub use staff::GrantStaff;
 pub use tab::{ClearDebt, DebtSettlement, Tab};
 pub use team::{Appointment, Team, recently_removed};
 pub use unverified::{UnverifiedLimit, is_to_be_sent};
+pub use visit::link::successor_of;
 
 use crate::ids::{AccountId, CityNumber, CourierId, RestaurantId, SessionId};
 use crate::moderation::Ban;
@@ -166,6 +168,9 @@ pub struct Erasure {
     pub at: Timestamp,
     /// Log index of the erasure.
     pub index: u64,
+    /// False while claims and card tokens remain, which an erasure below level 6 has left.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_full: bool,
 }
 
 /// Role at a restaurant. Each role includes the rights of those declared before it.

@@ -1,9 +1,10 @@
 //! Clears an account whose contact is confirmed by somebody who does not give its password.
 //!
 //! Anybody can sign up with any contact. So everything goes by which the person before could still
-//! get money, messages or access. Roles, orders and earnings stay.
+//! get money, messages or access. From level 6 on, the contact's owner also gets a new account
+//! (visit/link.rs), and support can return the cleared one (security/returning.rs).
 
-use super::visit::link::drop_saved;
+use super::visit::link::{drop_saved, unlisted_login};
 use super::{Account, StaffRole, Team};
 use crate::Rule;
 use crate::event::Event;
@@ -20,6 +21,20 @@ use std::collections::btree_map::Entry;
 use std::sync::Arc;
 
 impl Account {
+    /// Returns whether a first code without the password must not open this account, since it may be
+    /// a stranger's. An operator's opens, because nobody else may be left to return it.
+    pub fn may_be_of_stranger(&self, level: crate::Level) -> bool {
+        let is_unconfirmed = self.verified_at.is_none() && self.is_resident();
+        self.is_unproven_visitor()
+            || is_unconfirmed && self.operator.is_none() && level.has(Rule::ContactOwnersBeginAnew)
+    }
+
+    /// Returns whether the owner of the contact has taken it from this account, so that nobody can
+    /// log in to it.
+    pub fn is_set_aside(&self) -> bool {
+        self.is_resident() && self.login == unlisted_login(self.id)
+    }
+
     /// Returns whether something that the account made at this time may be a stranger's. A takeover
     /// ends only the keys and webhooks that it finds, and an operator can have some at any
     /// restaurant.

@@ -110,10 +110,13 @@ pub(crate) fn found_city(
         restored: None,
         time: None,
         start,
+        door_secret: None,
     };
     if let Some(found) = city.city()? {
         let start = wanted.start.clone();
-        if (City { restored: None, time: None, start, ..City::clone(&found) }) != wanted {
+        if (City { restored: None, time: None, start, door_secret: None, ..City::clone(&found) })
+            != wanted
+        {
             return Err(Rejection::CityFounded.into());
         }
         let founded_by = city.account(founder_id)?;
@@ -129,7 +132,9 @@ pub(crate) fn found_city(
     if let Some(first) = first_terms {
         write_first_terms(&wanted, first, &mut changes);
     }
-    changes.write(Write::City(Arc::new(wanted)));
+    let has_secret = stamp.level.has(Rule::SecretDoorHashes);
+    let door_secret = has_secret.then(|| super::door_secret([&account.contact]));
+    changes.write(Write::City(Arc::new(City { door_secret, ..wanted })));
     changes.write(Write::Account(Arc::new(account)));
     changes.event(Event::CityFounded { number });
     changes.event(Event::AccountSignedUp { account_id: founder_id });

@@ -81,6 +81,20 @@ pub struct City {
     /// `None` if the city was founded without a country, or below level 5.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub start: Option<CountryStart>,
+    /// Secret that the hashes of doors include. They are keys of rows, which are not encrypted, and
+    /// anybody could otherwise try every door of the city. `None` below level 6.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub door_secret: Option<crate::sealed::Digest>,
+}
+
+/// Derives [`City::door_secret`] from encrypted contacts, each of which has a random nonce.
+pub(crate) fn door_secret<'a>(
+    contacts: impl IntoIterator<Item = &'a crate::sealed::Sealed>,
+) -> crate::sealed::Digest {
+    use sha2::{Digest as _, Sha256};
+    let mut hash = Sha256::new();
+    contacts.into_iter().for_each(|contact| hash.update(&contact.0));
+    crate::sealed::Digest(hash.finalize().into())
 }
 
 impl City {

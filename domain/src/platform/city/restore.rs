@@ -4,7 +4,7 @@
 use super::lost_key::{RecoverContact, ReplaceLostKey, recover_contact, replace_lost_key};
 use crate::Rule;
 use crate::account::OperatorRole;
-use crate::account::erase::erase;
+use crate::account::erase::{complete_erasure, erase};
 use crate::account::security::acting_account;
 use crate::authority::{require_operator, require_system};
 use crate::command::Command;
@@ -91,6 +91,9 @@ fn erase_again(
     // People who signed up after the restored moment have no account.
     let account = city.account(account_id)?.ok_or(Rejection::AccountUnknown)?;
     match account.erased {
+        Some(before) if !before.is_full && stamp.level.has(crate::Rule::FullErasure) => {
+            Ok(complete_erasure(city, stamp, account)?)
+        }
         Some(before) => Ok(Outcome::unchanged(before.index)),
         None => {
             // Only people without a role can be erased, but at that moment they may have had one.

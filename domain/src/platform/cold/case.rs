@@ -1,7 +1,7 @@
 //! The records of one order that move together, and the condition for moving them.
 
 use super::{BlockPlace, ColdId, ColdStub, ListedStub, stub_of};
-use crate::account::erase::{clear_delivery, clear_order, square};
+use crate::account::erase_orders::{clear_delivery, clear_order, square};
 use crate::claim::{Claim, ClaimState};
 use crate::delivery::{Delivery, DeliveryState};
 use crate::ids::OrderId;
@@ -64,12 +64,13 @@ impl ColdCase {
         }))
     }
 
-    /// Loads the claims about the order. They stay in the state when it moves.
+    /// Loads the claims about the order. They stay in the state when it moves, until an erasure.
     ///
     /// # Errors
     /// If the state cannot be read.
     pub fn claims(&self, city: &impl View) -> Result<Vec<Claim>, Unreadable> {
-        self.order.claims.iter().map(|id| part(city.claim(*id))).collect()
+        let claims = self.order.claims.iter().filter_map(|id| city.claim(*id).transpose());
+        claims.map(|claim| claim.map(Arc::unwrap_or_clone)).collect()
     }
 
     /// Returns true if the order has ended, and nobody waits for anything about it.
@@ -103,8 +104,10 @@ impl ColdCase {
         others.chain(claims.iter().map(|it| it.revision)).fold(self.order.revision, u64::max)
     }
 
-    /// Rounds the door to a square kilometre and drops messages, since an erasure rewrites no file.
-    pub fn round_door(&mut self) {
+    /// Rounds the door to a square kilometre, and drops messages and card tokens, since an erasure
+    /// rewrites no file.
+    pub fn prepare_for_file(&mut self) {
+        self.payments.iter_mut().for_each(Payment::forget_payer);
         self.order.corrections.messages.clear();
         self.order.destination.iter_mut().for_each(|to| to.position = square(to.position));
         self.delivery.iter_mut().for_each(|delivery| delivery.drop = square(delivery.drop));
@@ -118,7 +121,12 @@ impl ColdCase {
         let customer = city.account(self.order.customer_id)?;
         let is_erased = customer.is_some_and(|account| account.erased.is_some());
         if is_erased {
-            clear_order(&mut self.order);
+            let level = Level::of(city)?;
+            clear_order(&mut self.order, level);
+            if level.has(crate::Rule::FullErasure) {
+                self.payments.iter_mut().for_each(Payment::forget_payer);
+                self.refunds.iter_mut().for_each(|refund| refund.reason.clear());
+            }
             self.delivery.iter_mut().for_each(clear_delivery);
         }
         Ok(is_erased)

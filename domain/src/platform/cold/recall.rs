@@ -1,7 +1,7 @@
 //! Brings a moved order or paper back into the state, because a command needs it.
 
 use super::{ColdCase, ColdId, ColdProgress, ColdWaiting, ListedStub};
-use crate::account::erase::drop_proofs;
+use crate::account::erase_orders::drop_proofs;
 use crate::entry::Stamp;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::paper::Paper;

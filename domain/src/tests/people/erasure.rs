@@ -148,3 +148,16 @@ fn hash_of_an_erased_contact_is_deleted_after_a_year() {
     script.run("8772:00 due -");
     assert!(script.city.erased_contacts.is_empty());
 }
+
+#[test]
+fn hash_of_a_door_cannot_be_computed_without_the_state_in_new_and_upgraded_cities() {
+    use crate::city::City;
+    let mut upgraded = Script::of_level(crate::Level::FIVE);
+    let raise = crate::level::RaiseLevel { to: crate::Level::SIX };
+    upgraded.propose(upgraded.city.at, crate::Actor::System, crate::Command::RaiseLevel(raise));
+    for script in [Script::new(), upgraded] {
+        let city = script.city.city.as_deref().unwrap();
+        let public = City { door_secret: None, ..city.clone() };
+        assert_ne!(TraceKey::door(city, city.centre), TraceKey::door(&public, city.centre));
+    }
+}

@@ -12,7 +12,7 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{AccountId, CaseId, OrderId};
-use crate::limits::{FRAUD_PASS_MS, TEXT_LETTERS};
+use crate::limits::FRAUD_PASS_MS;
 use crate::money::Money;
 use crate::order::case::{OrderCase, inconsistent};
 use crate::order::ending::OrderEnding;
@@ -129,7 +129,7 @@ pub(crate) fn decide_case(
     let found = city.fraud_case(case_id)?.ok_or(Rejection::CaseUnknown)?;
     let CaseAbout::Order { customer_id, .. } = found.about;
     require_other_judge(city, stamp, actor, &[AffectedParty::Account(customer_id)])?;
-    field::letters("/reason", &reason, 1..=TEXT_LETTERS)?;
+    field::newer_reason(stamp.level, &reason, 1)?;
     let (by, at) = (person(actor), stamp.at);
     let decided = match decision {
         Decision::Allow => CaseStatus::Allowed { by, reason, at },

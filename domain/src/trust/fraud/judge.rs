@@ -87,7 +87,7 @@ pub(crate) fn judge(
     let rules_version = rules.as_ref().map_or(0, |rules| rules.version);
     let set = rules.map_or_else(RuleSet::default, |rules| rules.set.clone());
     let account = TraceKey::Account(asked.customer.id);
-    let door = asked.destination.map(|it| TraceKey::door(founded.number, it.position));
+    let door = asked.destination.map(|it| TraceKey::door(founded, it.position));
     let mut traces = BTreeMap::new();
     for key in std::iter::once(account).chain(asked.marks.keys()).chain(door) {
         traces.insert(key, Trace::load(city, key)?);
@@ -133,7 +133,7 @@ impl AssessmentRequest<'_> {
         match key {
             TraceKey::Account(_) => false,
             TraceKey::Address(_) => {
-                order.door().is_some_and(|it| TraceKey::door(founded.number, it) != key)
+                order.door().is_some_and(|it| TraceKey::door(founded, it) != key)
             }
             TraceKey::Device(_) | TraceKey::Card(_) => !order.marks.keys().any(|it| it == key),
         }

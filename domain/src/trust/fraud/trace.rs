@@ -2,9 +2,10 @@
 
 use super::counts::RecentCounts;
 use crate::bulk::UploadHistory;
+use crate::city::City;
 use crate::deadline::{Deadline, Due};
 use crate::entry::Stamp;
-use crate::ids::{AccountId, AddressMark, CardMark, CityNumber, CourierId, DeviceMark};
+use crate::ids::{AccountId, AddressMark, CardMark, CourierId, DeviceMark};
 use crate::limits::{TRACE_COURIERS, TRACE_LINKS, TRACE_MARKS, TRACE_TOTALS};
 use crate::moderation::{Ban, BanSubject};
 use crate::money::Money;
@@ -44,10 +45,13 @@ impl TraceKey {
     }
 
     /// Key of the fraud history of an address.
-    pub fn door(city: CityNumber, at: Position) -> Self {
+    pub fn door(city: &City, at: Position) -> Self {
         let cell = [at.lat_e7.div_euclid(DOOR_E7), at.lng_e7.div_euclid(DOOR_E7)];
         let [lat, lng] = cell.map(i32::to_be_bytes);
-        Self::Address(AddressMark::derive(city, &[&lat, &lng]))
+        Self::Address(match &city.door_secret {
+            Some(secret) => AddressMark::derive(city.number, &[&secret.0, &lat, &lng]),
+            None => AddressMark::derive(city.number, &[&lat, &lng]),
+        })
     }
 }
 

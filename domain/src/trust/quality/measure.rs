@@ -12,7 +12,7 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::AccountId;
-use crate::limits::{QUALITY_PAUSE_MS, QUALITY_TRUST_MS, TEXT_LETTERS};
+use crate::limits::{QUALITY_PAUSE_MS, QUALITY_TRUST_MS};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::restaurant::Restaurant;
@@ -103,7 +103,7 @@ pub(crate) fn take_measure(
         QualitySubject::Restaurant(_) => Rejection::RestaurantUnknown,
         QualitySubject::Courier(_) => Rejection::CourierUnknown,
     })?;
-    check(stamp.at, of, step, until, &reason)?;
+    check(stamp, of, step, until, &reason)?;
     let by = person(actor);
     let wanted = step.map(|step| {
         let until = until.or(Measure::by_score(step, stamp.at).until);
@@ -134,13 +134,14 @@ pub(crate) fn take_measure(
 }
 
 fn check(
-    now: Timestamp,
+    stamp: &Stamp,
     of: QualitySubject,
     step: Option<MeasureLevel>,
     until: Option<Timestamp>,
     reason: &str,
 ) -> Result<(), Rejection> {
-    field::letters("/reason", reason, 1..=TEXT_LETTERS)?;
+    let now = stamp.at;
+    field::newer_reason(stamp.level, reason, 1)?;
     if until.is_some_and(|until| until <= now) {
         return Err(field::invalid("/until", "a time in the future"));
     }

@@ -53,7 +53,11 @@ struct TestFeed {
 impl TestFeed {
     fn new() -> Self {
         let dir = tempfile::tempdir().unwrap();
-        let settings = storage::Settings { block_cache_bytes: 1 << 20, cached_records: 100 };
+        let settings = storage::Settings {
+            block_cache_bytes: 1 << 20,
+            cached_records: 100,
+            ..storage::Settings::for_tests()
+        };
         let (writer, reader) = storage::open(dir.path(), &settings).unwrap();
         let facts = CityFacts {
             city_number: CityNumber(1),

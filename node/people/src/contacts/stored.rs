@@ -58,8 +58,10 @@ fn is_phone(contact: &str) -> bool {
     contact.starts_with('+') && !contact.contains('@')
 }
 
-/// Decrypts the one or two contacts with which a person logs in.
+/// Decrypts the one or two contacts with which a person logs in. An account that was set aside has
+/// none, since its contact is somebody else's.
 pub fn contacts_of(vault: &Vault, account: &Account) -> impl Iterator<Item = String> {
     let second = account.second_contact.as_ref().map(|it| &it.contact);
-    std::iter::once(&account.contact).chain(second).filter_map(|it| vault.open(account.id, it))
+    let first = Some(&account.contact).filter(|_| !account.is_set_aside());
+    first.into_iter().chain(second).filter_map(|it| vault.open(account.id, it))
 }

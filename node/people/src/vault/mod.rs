@@ -150,7 +150,7 @@ impl Vault {
 #[allow(clippy::unwrap_used)] // tests may panic
 pub fn of_people(dir: &std::path::Path, people: &[AccountId]) -> Vault {
     let (writer, reader) =
-        storage::open(&dir.join("state"), &storage::Settings::default()).unwrap();
+        storage::open(&dir.join("state"), &storage::Settings::for_tests()).unwrap();
     let keys = People::open(&dir.join("vault/keys"), &[[7; 32]], reader).unwrap();
     for (number, id) in (1u64..).zip(people) {
         let name = domain::sealed::KeyName(id.0);

@@ -15,8 +15,9 @@ use api::codes::Code;
 use axum::extract::State;
 use axum::response::IntoResponse;
 use domain::account::{Account, CodeAction, CodePurpose};
+use domain::ids::AccountId;
 use domain::notice::Channel;
-use domain::sealed::{Digest, Sealed};
+use domain::sealed::Digest;
 use domain::{Actor, Rule};
 use node_outbound::notices::Providers;
 
@@ -128,7 +129,7 @@ pub(super) async fn verify_here(
                 answer.needs_name = true;
                 return Ok(LoginReply::ByLoginCode(answer).unwritten());
             };
-            release_contact(desk, login, CodePurpose::LogIn, &digits, &called).await?;
+            release_contact(desk, &to, login, CodePurpose::LogIn, &digits, &called).await?;
             let device = desk.holder(&to)?.map(|owner| desk.device(owner.id)).unwrap_or_default();
             desk.use_code(login, &digits, CodeAction::LogIn, device).await?
         }
@@ -138,9 +139,9 @@ pub(super) async fn verify_here(
                 answer.can_keep = desk.reads.here().has_rule(Rule::TakeoverClearsAccount)?;
                 return Ok(LoginReply::ByLoginCode(answer).unwritten());
             };
-            let (tokens, done) =
-                confirm_with_password(desk, &account, &digits, (password, body.keep)).await?;
-            (account.id, tokens, done)
+            let owner =
+                ContactOwner { contact: &to, name: body.name.as_deref().unwrap_or_default() };
+            confirm_with_password(desk, &account, owner, &digits, password, body.keep).await?
         }
         Some(account) => {
             desk.use_code(login, &digits, CodeAction::LogIn, desk.device(account.id)).await?
@@ -158,27 +159,29 @@ async fn check_code(
     is_new: bool,
     digits: &str,
 ) -> ApiResult<()> {
-    let (purpose, wish) = if is_new {
-        (CodePurpose::SignUp, CodeAction::SignUp(Box::new(desk.guess(login))))
-    } else {
-        (CodePurpose::LogIn, CodeAction::LogIn)
-    };
+    let purpose = if is_new { CodePurpose::SignUp } else { CodePurpose::LogIn };
     if codes::is_awaited(desk, login, purpose, digits).await? {
         return Ok(());
     }
-    // Proposes no digits: by the leader's clock the code might be valid, and remove a password.
-    desk.use_code(login, "", wish, Sealed::default()).await?;
-    Err(ApiError::new(Code::CodeWrong))
+    Err(desk.count_wrong_code(login, purpose).await)
+}
+
+/// The person who has received a code.
+struct ContactOwner<'a> {
+    contact: &'a str,
+    name: &'a str,
 }
 
 /// Uses the first code of an account, which stays as it is if the password is its own. Otherwise
-/// the code clears it, and the password is set, unless the person has asked to `keep` the account.
+/// the person gets a new one with that password, unless they have asked to `keep` the account.
 async fn confirm_with_password(
     desk: &LoginContext,
     account: &Account,
+    owner: ContactOwner<'_>,
     digits: &str,
-    (password, keep): (String, bool),
-) -> ApiResult<(Tokens, WriteResult)> {
+    password: String,
+    keep: bool,
+) -> ApiResult<(AccountId, Tokens, WriteResult)> {
     let device = desk.device(account.id);
     if keep {
         desk.confirm(account, password.clone()).await?;
@@ -187,14 +190,20 @@ async fn confirm_with_password(
     let can_confirm = desk.reads.here().has_rule(Rule::TakeoverClearsAccount)?;
     if can_confirm && (keep || passwords.check(password.clone(), stored).await?) {
         let wish = CodeAction::Confirm(hashed(account.password.as_bytes()));
-        let (_, tokens, done) = desk.use_code(account.login, digits, wish, device).await?;
-        return Ok((tokens, done));
+        return desk.use_code(account.login, digits, wish, device).await;
     }
+    release_contact(desk, owner.contact, account.login, CodePurpose::LogIn, digits, owner.name)
+        .await?;
+    let account = desk.reads.here().account_by_login(account.login)?;
+    let account = account.ok_or_else(|| ApiError::new(Code::CodeWrong))?;
+    let device = desk.device(account.id);
     let (account_id, tokens, _) =
         desk.use_code(account.login, digits, CodeAction::LogIn, device).await?;
     let ended = || ApiError::new(Code::SessionUnknown);
     let session_id = RefreshToken::parse(&tokens.refresh_token).ok_or_else(ended)?.session_id;
     let epoch = desk.reads.here().session(session_id)?.ok_or_else(ended)?.epoch;
     let actor = Actor::Account { account_id, session_id: Some(session_id), epoch };
-    desk.change_password(account, (actor, session_id), hashed(b""), password).await
+    let (tokens, done) =
+        desk.change_password(&account, (actor, session_id), hashed(b""), password).await?;
+    Ok((account_id, tokens, done))
 }

@@ -171,11 +171,14 @@ pub(super) fn send(
 
 /// Log in or sign up with a one-time code
 ///
-/// A code for `sign_up` creates an account without a password. When an e-mail address or phone
-/// number is confirmed for the first time, an older password is removed and all other logins end,
-/// because somebody else may have signed up with it. Bank accounts, saved data, API keys, webhooks
-/// and appointed staff are removed too. Set a new password with a code for `reset`.
-/// `POST /v1/login/otp/verify` asks for the password instead, and keeps all that.
+/// A code for `sign_up` creates an account without a password.
+///
+/// Somebody else may have signed up with a contact that no code has confirmed yet. So its first code
+/// opens a new, empty account, and only support can return the earlier one. To confirm the contact
+/// of an account, use `POST /v1/login/otp/verify`, which asks for its password.
+///
+/// With an access token of that account, or for an operator, the account stays. It then loses its
+/// password, other logins, bank accounts, saved data, API keys, webhooks and appointed staff.
 #[utoipa::path(post, path = "/otp/verify", tag = "accounts", request_body = shape::VerifyRequest,
     security(()),
     responses((status = 200, body = shape::LoginAnswer, description = "Logged in")))]
@@ -196,7 +199,9 @@ pub(super) async fn verify_here(
     }
     let (wish, device) = match body.purpose {
         CodePurpose::LogIn => {
-            release_contact(desk, login, CodePurpose::LogIn, &body.code, "").await?;
+            let called = body.name.as_deref().unwrap_or_default();
+            body.name.iter().try_for_each(|called| name("/name", called))?;
+            release_contact(desk, &to, login, CodePurpose::LogIn, &body.code, called).await?;
             let account = desk.reads.current().await?.view.account_by_login(login)?;
             let device = account.map(|account| desk.device(account.id));
             (CodeAction::LogIn, device.unwrap_or_default())
@@ -274,8 +279,8 @@ pub(super) async fn newcomer(
 
 /// Reset a password with a one-time code
 ///
-/// Ends all other logins and logs in. If this is the first code of the account, it is cleared as
-/// by `POST /v1/otp/verify`.
+/// Ends all other logins and logs in. If this is the first code of the account, it opens a new one or
+/// clears it, as `POST /v1/otp/verify` does.
 #[utoipa::path(post, path = "/password/reset", tag = "accounts", security(()),
     request_body = shape::ResetRequest,
     responses((status = 200, body = shape::LoginAnswer,
@@ -291,9 +296,9 @@ pub(super) async fn reset_here(
     desk: &LoginContext,
     body: shape::ResetRequest,
 ) -> ApiResult<LoginOutcome> {
-    let (_, login) = contact(desk, &body.login).await?;
+    let (to, login) = contact(desk, &body.login).await?;
     password("/password", &body.password)?;
-    release_contact(desk, login, CodePurpose::Reset, &body.code, "").await?;
+    release_contact(desk, &to, login, CodePurpose::Reset, &body.code, "").await?;
     let account = desk.reads.current().await?.view.account_by_login(login)?;
     let device = account.map(|account| desk.device(account.id)).unwrap_or_default();
     let wish = CodeAction::Reset(desk.parts.passwords.hash(body.password).await?);

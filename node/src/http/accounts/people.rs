@@ -45,12 +45,17 @@ const PAGES: usize = 100;
 /// Delete my account
 ///
 /// Destroys the encryption key of your personal data on a majority of the nodes before the answer,
-/// and on the others before they answer requests again. What remains in logs and snapshots can then
-/// never be read. Amounts, dates and ids are kept for accounting, and so are the names on receipts
-/// and statements, and the bank accounts of past payouts. For a year, a keyed hash of your contact
-/// keeps your debt and the coupons that you have used. Refused while you have an open order, or
-/// hold cash as a courier. If
-/// you log in with codes, set a password first with a code for `reset`.
+/// and on the others before they answer requests again. Claims, card tokens and the exact doors of
+/// your orders are deleted. They leave the servers' files within 30 days, and the backup when that
+/// expires. You give up unused vouchers and undecided claims.
+///
+/// Amounts, dates, ids and the stars of ratings stay, and so do the names on receipts and
+/// statements, and the bank accounts of past payouts. For a year, a keyed hash of your contact keeps
+/// your debt and the coupons that you have used. A courier's bank account stays until they are paid,
+/// and their name and tax details for ten years.
+///
+/// Refused while you have an open order, or hold cash as a courier. If you log in with codes, set a
+/// password first with a code for `reset`.
 ///
 /// With several cities, your home and every city that you have visited erase you. `pending` lists
 /// those that follow later.
@@ -159,6 +164,9 @@ impl ErasureContext {
         wish: ErasePerson,
     ) -> ApiResult<(WriteResult, shape::ErasureReceipt)> {
         let account_id = wish.account_id;
+        let view = self.reads.newest().await?.view;
+        let courier_name = sealing::seal_courier_name(&self.vault, &view, account_id)?;
+        let wish = ErasePerson { courier_name, ..wish };
         let done = self.log.propose(actor, Command::Own(Box::new(OwnCommand::Erase(wish)))).await?;
         self.reads.after_write(done.index).await?;
         Ok((done, self.receipt(account_id).await?))
@@ -273,7 +281,7 @@ impl ExportContext {
             claims: self.claims_of(view, id)?,
             decisions: crate::http::decisions::exported(facts, vault, view, &account)?,
             sessions: sessions::all_shown(vault, view, &account, None)?,
-            reviews: reviews_of(facts, view, id)?,
+            reviews: reviews_of(facts, vault, view, id)?,
             tax_details: account
                 .courier
                 .map(|id| sealing::tax_details(vault, view, domain::ledger::Payee::Courier(id)))
@@ -337,13 +345,14 @@ fn ratings_of(
 
 fn reviews_of(
     facts: &CityFacts,
+    vault: &Vault,
     view: &CityView,
     id: AccountId,
 ) -> ApiResult<Vec<shape::ArchivedReview>> {
     let (mut found, mut before) = (Vec::new(), None::<CaseCursor>);
     for _ in 0..PAGES {
         let page = view.fraud_cases_of(id, before, PAGE)?;
-        found.extend(page.cases.iter().map(|case| review(facts, case)));
+        found.extend(page.cases.iter().map(|case| review(facts, vault, case)));
         before = page.next;
         if before.is_none() {
             break;
@@ -352,7 +361,7 @@ fn reviews_of(
     Ok(found)
 }
 
-fn review(facts: &CityFacts, case: &FraudCase) -> shape::ArchivedReview {
+fn review(facts: &CityFacts, vault: &Vault, case: &FraudCase) -> shape::ArchivedReview {
     let CaseAbout::Order { order_id, .. } = case.about;
     let (by, reason, decided_at) = match &case.status {
         CaseStatus::Open { .. } => (None, None, None),
@@ -368,6 +377,6 @@ fn review(facts: &CityFacts, case: &FraudCase) -> shape::ArchivedReview {
         state: case.status.state(),
         decided_at: decided_at.map(Time),
         by_person: by.is_some(),
-        reason: reason.filter(|reason| by.is_some() && !reason.is_empty()).cloned(),
+        reason: reason.map(|it| vault.open_reason(it)).filter(|it| by.is_some() && !it.is_empty()),
     }
 }

@@ -61,6 +61,7 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(people::export))
             .routes(routes!(admin::show_requirement, admin::put_requirement))
             .routes(routes!(admin::reset_factors))
+            .routes(routes!(admin::return_account))
             .routes(routes!(notices::list))
             .routes(routes!(notices::retry))
             .routes(routes!(notice_checks::channels))

@@ -20,6 +20,7 @@ use domain::fraud::{
 };
 use domain::ids::CaseId;
 use domain::time::{DAY_MS, SECOND_MS};
+use node_people::vault::Vault;
 use node_process::clock;
 use node_process::facts::CityFacts;
 use serde::Deserialize;
@@ -51,6 +52,7 @@ pub(super) struct CaseStateQuery {
             description = "`next_cursor` of the previous page; the first page if absent")),
     responses((status = 200, body = Page<shape::FraudCase>, description = "One page")))]
 pub(super) async fn cases(
+    State(vault): State<Vault>,
     State(facts): State<Arc<CityFacts>>,
     _: Operator,
     reads: Reads,
@@ -63,7 +65,7 @@ pub(super) async fn cases(
     let page = view.fraud_cases(asked.state, cursor, limit)?;
     let next_cursor = page.next.map(|cursor| params::after(cursor.opened_at, cursor.id.0));
     let has_more = next_cursor.is_some();
-    let data = page.cases.iter().map(|case| shown(&facts, case)).collect();
+    let data = page.cases.iter().map(|case| shown(&facts, &vault, case)).collect();
     Ok((FdIndex(index), axum::Json(Page { data, next_cursor, has_more })))
 }
 
@@ -75,6 +77,7 @@ pub(super) async fn cases(
     request_body = shape::DecideRequest,
     responses((status = 200, body = shape::FraudCase, description = "The decided case")))]
 pub(super) async fn decide(
+    State(vault): State<Vault>,
     State(facts): State<Arc<CityFacts>>,
     operator: Operator<Writes>,
     log: Log,
@@ -88,7 +91,7 @@ pub(super) async fn decide(
     let done = log.propose(operator.caller.actor(), Command::Fraud(Box::new(wish))).await?;
     let view = reads.after_write(done.index).await?.view;
     let case = view.fraud_case(case_id)?.ok_or_else(|| ApiError::new(Code::CaseUnknown))?;
-    Ok((done, axum::Json(shown(&facts, &case))))
+    Ok((done, axum::Json(shown(&facts, &vault, &case))))
 }
 
 /// Get the rules that hold or refuse suspicious orders
@@ -229,7 +232,7 @@ fn set_of(body: shape::RuleSet) -> RuleSet {
     RuleSet { rules, review_from, deny_from, mode, review_ms, unreviewed }
 }
 
-fn shown(facts: &CityFacts, case: &FraudCase) -> shape::FraudCase {
+fn shown(facts: &CityFacts, vault: &Vault, case: &FraudCase) -> shape::FraudCase {
     let CaseAbout::Order { order_id, customer_id } = case.about;
     let (mut decide_by, mut decided_at, mut decided_by, mut reason) = (None, None, None, None);
     match &case.status {
@@ -237,7 +240,7 @@ fn shown(facts: &CityFacts, case: &FraudCase) -> shape::FraudCase {
         CaseStatus::Allowed { by, reason: why, at }
         | CaseStatus::Denied { by, reason: why, at } => {
             (decided_at, decided_by) = (Some(Time(*at)), *by);
-            reason = Some(why.clone()).filter(|why| !why.is_empty());
+            reason = Some(vault.open_reason(why)).filter(|why| !why.is_empty());
         }
         CaseStatus::Moot { at } => decided_at = Some(Time(*at)),
     }

@@ -10,13 +10,14 @@ use api::choices;
 use api::codes::Code;
 use api::quality as shape;
 use api::wire::{Page, Time};
-use axum::extract::Path;
+use axum::extract::{Path, State};
 use axum::response::IntoResponse;
 use domain::Command;
 use domain::limits::QUALITY_DAYS;
 use domain::moderation::ModerationCommand;
 use domain::quality::{Measure, PartScore, Quality, QualityKind, QualitySubject, TakeMeasure};
 use domain::rating::Tally;
+use node_people::vault::Vault;
 use node_process::clock;
 use serde::Deserialize;
 use std::sync::Arc;
@@ -29,9 +30,13 @@ use storage::{CityView, QualityCursor};
 #[utoipa::path(get, path = "/restaurant/{id}/quality", tag = "restaurants",
     params(("id" = String, Path, description = "Restaurant id, res_..")),
     responses((status = 200, body = shape::Quality, description = "The current score")))]
-pub(super) async fn of_restaurant(staff: Staff, reads: Reads) -> ApiResult<impl IntoResponse> {
+pub(super) async fn of_restaurant(
+    State(vault): State<Vault>,
+    staff: Staff,
+    reads: Reads,
+) -> ApiResult<impl IntoResponse> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
-    let shown = shown(&view, QualitySubject::Restaurant(staff.restaurant_id))?;
+    let shown = shown(&vault, &view, QualitySubject::Restaurant(staff.restaurant_id))?;
     Ok((FdIndex(index), axum::Json(shown)))
 }
 
@@ -41,9 +46,13 @@ pub(super) async fn of_restaurant(staff: Staff, reads: Reads) -> ApiResult<impl 
 #[utoipa::path(get, path = "/delivery/{id}/quality", tag = "couriers",
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
     responses((status = 200, body = shape::Quality, description = "The current score")))]
-pub(super) async fn of_courier(courier: CourierSelf, reads: Reads) -> ApiResult<impl IntoResponse> {
+pub(super) async fn of_courier(
+    State(vault): State<Vault>,
+    courier: CourierSelf,
+    reads: Reads,
+) -> ApiResult<impl IntoResponse> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
-    let shown = shown(&view, QualitySubject::Courier(courier.courier_id))?;
+    let shown = shown(&vault, &view, QualitySubject::Courier(courier.courier_id))?;
     Ok((FdIndex(index), axum::Json(shown)))
 }
 
@@ -65,6 +74,7 @@ pub(super) struct QualityKindQuery {
             description = "`next_cursor` of the previous page; the first page if absent")),
     responses((status = 200, body = Page<shape::Quality>, description = "One page")))]
 pub(super) async fn list(
+    State(vault): State<Vault>,
     _: Operator,
     reads: Reads,
     Params(asked): Params<QualityKindQuery>,
@@ -76,7 +86,7 @@ pub(super) async fn list(
     let page = view.qualities(kind, cursor.map(|after| after.0), limit)?;
     let next_cursor = page.next.map(|it| format!("{}-{}", it.lost, it.of));
     let has_more = next_cursor.is_some();
-    let data = page.qualities.iter().map(|quality| shown(&view, quality.of));
+    let data = page.qualities.iter().map(|quality| shown(&vault, &view, quality.of));
     let data = data.collect::<ApiResult<Vec<_>>>()?;
     Ok((FdIndex(index), axum::Json(Page { data, next_cursor, has_more })))
 }
@@ -100,13 +110,14 @@ impl std::str::FromStr for AfterQuality {
     params(("id" = String, Path, description = "Id of a restaurant or courier, res_.. or cou_..")),
     responses((status = 200, body = shape::Quality, description = "The current score")))]
 pub(super) async fn show(
+    State(vault): State<Vault>,
     _: Operator,
     reads: Reads,
     Path(id): Path<String>,
 ) -> ApiResult<impl IntoResponse> {
     let of = named(&id)?;
     let ReadSnapshot { view, index, .. } = reads.current().await?;
-    Ok((FdIndex(index), axum::Json(shown(&view, of)?)))
+    Ok((FdIndex(index), axum::Json(shown(&vault, &view, of)?)))
 }
 
 /// Take a measure against a restaurant or courier, such as a warning or pause
@@ -119,6 +130,7 @@ pub(super) async fn show(
     responses((status = 200, body = shape::Quality,
         description = "The score and the new measure")))]
 pub(super) async fn act(
+    State(vault): State<Vault>,
     operator: Operator<Writes>,
     log: Log,
     reads: Reads,
@@ -131,7 +143,7 @@ pub(super) async fn act(
     let wish = ModerationCommand::Measure(TakeMeasure { of, step, until, reason });
     let done = log.propose(operator.caller.actor(), Command::Moderation(Box::new(wish))).await?;
     let view = reads.after_write(done.index).await?.view;
-    Ok((done, axum::Json(shown(&view, of)?)))
+    Ok((done, axum::Json(shown(&vault, &view, of)?)))
 }
 
 /// Parses the id of a restaurant or courier in a path.
@@ -143,7 +155,7 @@ fn named(id: &str) -> ApiResult<QualitySubject> {
     id.parse().map_err(|_| ApiError::new(unknown))
 }
 
-fn shown(view: &CityView, of: QualitySubject) -> ApiResult<shape::Quality> {
+fn shown(vault: &Vault, view: &CityView, of: QualitySubject) -> ApiResult<shape::Quality> {
     let (measure, stars) = match of {
         QualitySubject::Restaurant(id) => {
             let found =
@@ -167,7 +179,7 @@ fn shown(view: &CityView, of: QualitySubject) -> ApiResult<shape::Quality> {
         orders: score.orders,
         window_days: QUALITY_DAYS,
         parts: score.parts.iter().map(part).collect(),
-        measure: measure.filter(holds).map(told),
+        measure: measure.filter(holds).map(|it| told(vault, it)),
         trusted_until: quality.trusted_until.filter(|until| now < *until).map(Time),
     })
 }
@@ -177,13 +189,13 @@ fn part(part: &PartScore) -> shape::QualityPart {
     shape::QualityPart { part, count, permille, lost, at_most }
 }
 
-fn told(measure: Measure) -> shape::Measure {
+fn told(vault: &Vault, measure: Measure) -> shape::Measure {
     let Measure { step, at, until, by, reason } = measure;
     shape::Measure {
         action: step,
         since: Time(at),
         until: until.map(Time),
         by_score: by.is_none(),
-        reason: Some(reason).filter(|reason| !reason.is_empty()),
+        reason: Some(vault.open_reason(&reason)).filter(|reason| !reason.is_empty()),
     }
 }

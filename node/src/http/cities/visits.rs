@@ -19,7 +19,7 @@ use domain::account::visit::{
     ExchangeToken, HomeLogin, RecordVisit, ReleaseContact, SeenAtHome, VisitCommand,
 };
 use domain::account::{Account, CodePurpose, Session, is_awaited};
-use domain::ids::{AccountId, CityNumber, SessionId};
+use domain::ids::{CityNumber, SessionId};
 use domain::sealed::{Digest, Sealed};
 use domain::{Actor, Rejection};
 use node_process::clock;
@@ -130,29 +130,35 @@ pub(crate) async fn issue_tokens(
     Ok((account, desk.tokens_of(account_id, session.id, session.epoch, &secret), done))
 }
 
-/// Gives the contact of an unverified visitor an empty account, if the code is right. So its owner
-/// never sees the orders, addresses and cards of a stranger. Does nothing in all other cases.
+/// Gives the owner of an unconfirmed contact an empty account, so that they never see the orders,
+/// addresses and name of a stranger. Does nothing for other contacts, or if the request comes from a
+/// session of the account.
 ///
 /// # Errors
-/// `banned`, or the city cannot write.
+/// `code_wrong`, after the attempt was counted. `banned`, or the city cannot write.
 pub(crate) async fn release_contact(
     desk: &LoginContext,
+    contact: &str,
     login: Digest,
     purpose: CodePurpose,
     digits: &str,
     name: &str,
 ) -> ApiResult<()> {
     let parts = &desk.parts;
-    let holder = desk.reads.here().account_by_login(login)?;
-    let Some(holder) = holder.filter(|it| it.is_unproven_visitor()) else { return Ok(()) };
-    let (from, code) = (desk.network_at(login)?, desk.vault.code_digest(login, digits));
-    let is_right = is_awaited(&desk.reads.here(), (login, from), purpose, code, clock::now());
-    if !is_right.map_err(|error| ApiError::internal("reading a code", &error))? {
+    let view = desk.reads.current().await?.view;
+    let level = view.level()?.map_or(domain::Level::ONE, |raised| raised.level);
+    let holder = view.account_by_login(login)?.filter(|it| it.may_be_of_stranger(level));
+    let Some(holder) = holder else { return Ok(()) };
+    if holder.is_resident() && desk.comes_from(&view, &holder)? {
         return Ok(());
     }
-    let contact = readable(parts, &holder, &holder.contact)?;
-    let person = PersonFacts { contact, name: name.to_owned(), locale: None };
-    let account_id = AccountId::derive(parts.number, &[b"owner", &holder.id.0]);
+    let (from, code) = (desk.network_at(login)?, desk.vault.code_digest(login, digits));
+    let is_right = is_awaited(&view, (login, from), purpose, code, clock::now());
+    if !is_right.map_err(|error| ApiError::internal("reading a code", &error))? {
+        return Err(desk.count_wrong_code(login, purpose).await);
+    }
+    let person = PersonFacts { contact: contact.to_owned(), name: name.to_owned(), locale: None };
+    let account_id = domain::account::successor_of(holder.id);
     let (owner, _) = sealed_account(parts, (account_id, login), person, "").await?;
     let release = VisitCommand::Release(Box::new(ReleaseContact { owner, purpose, code, from }));
     let done = desk.log.propose(Actor::System, release.into()).await?;

@@ -60,6 +60,7 @@ pub(super) fn warnings(parts: &NodeParts, status: &Status) -> Vec<Warning> {
         of_backup(parts),
         of_kind(NeedKind::ServerWarning, cold),
         of_kind(NeedKind::ServerWarning, parts.vault.people().warning()),
+        of_kind(NeedKind::ServerWarning, parts.city.cleanup_warning()),
         of_providers(parts),
         of_kind(NeedKind::PaymentsStuck, stuck_payments(parts)),
         of_kind(NeedKind::CertificateEnds, parts.certificates.warnings()),

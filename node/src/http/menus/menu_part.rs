@@ -82,7 +82,11 @@ mod tests {
     #[test]
     fn patch_reads_only_the_dishes_and_option_groups_that_it_changes() {
         let dir = tempfile::tempdir().unwrap();
-        let settings = storage::Settings { block_cache_bytes: 1 << 20, cached_records: 100 };
+        let settings = storage::Settings {
+            block_cache_bytes: 1 << 20,
+            cached_records: 100,
+            ..storage::Settings::for_tests()
+        };
         let (mut writer, reader) = storage::open(dir.path(), &settings).unwrap();
         store_menu(&mut writer);
         let read = |patch: Value| {

@@ -160,10 +160,10 @@ impl Log {
         actor: Actor,
         mut command: Command,
     ) -> Result<Result<WriteResult, Rejection>, ApiError> {
-        if let Some((subject, reason)) = reasons::of(&mut command) {
+        if let Some(reason) = reasons::of(&mut command) {
             // A replica that is behind may not know the person or the feature level.
             self.city.read_barrier(VERDICT_WITHIN).await?;
-            reasons::seal(&self.vault, &self.reader.view(), subject, reason)?;
+            reasons::seal(&self.vault, &self.reader.view(), reason)?;
         }
         if let (Some(text), false) = (&self.explanation, actor == Actor::System) {
             self.city.read_barrier(VERDICT_WITHIN).await?;

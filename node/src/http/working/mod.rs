@@ -34,7 +34,7 @@ fn name_of(
     view: &CityView,
     courier: &Courier,
 ) -> ApiResult<Option<String>> {
-    Ok(view.account(courier.account_id)?.and_then(|it| vault.open(it.id, &it.name)))
+    super::money::books::sealing::courier_name(vault, view, courier.id)
 }
 
 fn unreadable(error: &domain::Unreadable) -> ApiError {

@@ -9,4 +9,5 @@ pub(crate) mod notices;
 mod own_data;
 pub(crate) mod second_factor;
 mod sessions;
+mod takeovers;
 pub(crate) mod vault;

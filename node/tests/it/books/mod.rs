@@ -7,6 +7,7 @@ mod connect;
 mod counterparts;
 mod day_start;
 mod exports;
+mod former_couriers;
 mod gate;
 mod guards;
 mod invoice_details;

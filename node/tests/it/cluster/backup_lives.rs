@@ -7,6 +7,7 @@ use super::backup_losses::{backed_up, warnings};
 use super::buckets::{OURS, Objects, store};
 use crate::city::{CitySetup, TestCity, until};
 use crate::people::{TestKitchen, order, profile};
+use crate::served::recovery::{download, machine_with, prove};
 use bytes::Bytes;
 use cluster_config::{BackupLocation, KeySource};
 use data_encoding::BASE64;
@@ -159,6 +160,14 @@ impl Life {
         self.city.set_backup(|backup| (backup.place, backup.vault) = places.clone());
     }
 
+    /// Gives the stopped city a new first key for its backup.
+    fn add_key(&mut self) {
+        self.next += 1;
+        let file = self.path(&format!("key-{}", self.next));
+        fs::write(&file, BASE64.encode(&[self.next; 32])).unwrap();
+        self.city.set_secrets(1, |it| it.backup_keys.insert(0, KeySource::File(file)));
+    }
+
     fn set_store(&self, is_up: bool) {
         // A link, since a running write would create a moved folder again.
         let (link, disk) = (self.path("store"), self.path("disk"));
@@ -253,10 +262,7 @@ impl Life {
                 self.orders = self.saved.clone();
             }
             Step::NewKey => {
-                self.next += 1;
-                let file = self.path(&format!("key-{}", self.next));
-                fs::write(&file, BASE64.encode(&[self.next; 32])).unwrap();
-                self.city.set_secrets(1, |it| it.backup_keys.insert(0, KeySource::File(file)));
+                self.add_key();
                 self.city.start_all().await;
                 if self.bucket.as_ref().is_some_and(|it| it.objects.is_some()) {
                     let is_locked = |it: &Value| it.to_string().contains("until their locks end");
@@ -381,11 +387,16 @@ impl Life {
         drop(fs::remove_dir_all(&to));
         let words = [&["restore", "--to", to.to_str().unwrap()], options].concat();
         let told = fdnode(self.city.config(1), &words)?;
-        let (_writer, reader) = storage::open(&to, &storage::Settings::default()).unwrap();
+        Ok((self.orders_in(&to, &told), told))
+    }
+
+    /// Returns the orders in a restored data folder, and checks that the regular customer lives.
+    fn orders_in(&self, data: &Path, told: &str) -> BTreeSet<String> {
+        let (_writer, reader) = storage::open(data, &storage::Settings::for_tests()).unwrap();
         let regular = reader.view().account(self.regular.parse().unwrap()).unwrap();
         assert!(regular.is_some_and(|it| it.is_anybody()), "a living customer is erased: {told}");
         let exists = |id: &&String| reader.view().order(id.parse().unwrap()).unwrap().is_some();
-        Ok((self.all_orders.iter().filter(exists).cloned().collect(), told))
+        self.all_orders.iter().filter(exists).cloned().collect()
     }
 
     /// Checks the promise after one more order.
@@ -394,10 +405,6 @@ impl Life {
         let index = backed_up(&self.city, &self.city.founder().await).await;
         let is_good = |it: &Value| {
             it["problem"].is_null() && it["base"].is_u64() && it["shipped"].as_u64() >= Some(index)
-        };
-        let to_keep = |it: &Value| {
-            let (_, rest) = it["problem"].as_str()?.split_once("fdctl backup keep ")?;
-            rest.split(' ').next().map(str::to_owned)
         };
         let has_verdict = |it: &Value| is_good(it) || to_keep(it).is_some();
         let status = self.status("fd has a verdict", has_verdict).await;
@@ -428,15 +435,25 @@ impl Life {
     }
 }
 
-/// Takes every kind of step this many times, in random order.
-async fn play(seed: u64, rounds: usize, bucket: Option<Bucket>) {
+/// Returns the history that a status advises to keep.
+fn to_keep(status: &Value) -> Option<String> {
+    let (_, rest) = status["problem"].as_str()?.split_once("fdctl backup keep ")?;
+    rest.split(' ').next().map(str::to_owned)
+}
+
+/// Returns the steps in the order of a seed, or of `FD_SEED`.
+fn shuffled<T>(seed: u64, mut steps: Vec<T>) -> (u64, Vec<T>) {
     let seed = std::env::var("FD_SEED").map_or(seed, |it| it.parse().unwrap());
-    let (mut dice, mut steps) = (Pcg64::seed_from_u64(seed), STEPS.repeat(rounds));
+    let mut dice = Pcg64::seed_from_u64(seed);
     steps.sort_by_cached_key(|_| dice.next_u64());
+    (seed, steps)
+}
+
+/// Founds a city with a backup, a restaurant and the regular customer.
+async fn begin(bucket: Option<Bucket>, has_recovery_file: bool) -> (Life, TestKitchen) {
     let setup = CitySetup { tables: "[backup]\nevery_s = 1".to_owned(), ..CitySetup::default() };
     let (city, none) = (TestCity::prepare(&setup).only_first(), BTreeSet::new);
     let (orders, all_orders, saved) = (none(), none(), none());
-    let can_damage = bucket.as_ref().is_none_or(|it| it.objects.is_some());
     let mut life = Life {
         city,
         bucket,
@@ -450,12 +467,21 @@ async fn play(seed: u64, rounds: usize, bucket: Option<Bucket>) {
     fs::create_dir(life.path("disk")).unwrap();
     life.set_store(true);
     life.use_new_place();
+    life.city.configure(|config| config.setup.download_keys = has_recovery_file);
     life.city.start_all().await;
     // On a slow machine, three unanswered orders would expire and pause the restaurant.
     let mut accepting = profile("Ramen Bar");
     accepting["auto_accept"] = json!(true);
     let kitchen = life.city.kitchen_with(&life.city.founder().await, "Ramen Bar", accepting).await;
     life.regular = life.city.somebody().await.account_id;
+    (life, kitchen)
+}
+
+/// Takes every kind of step this many times, in random order.
+async fn play(seed: u64, rounds: usize, bucket: Option<Bucket>) {
+    let (seed, steps) = shuffled(seed, STEPS.repeat(rounds));
+    let can_damage = bucket.as_ref().is_none_or(|it| it.objects.is_some());
+    let (mut life, kitchen) = begin(bucket, false).await;
     // A folder from before the damage would go back to the moments that are lost.
     for step in can_damage.then_some(Step::Damage).into_iter().chain([Step::Stop]).chain(steps) {
         eprintln!("seed {seed}: {step:?}");
@@ -475,12 +501,105 @@ async fn good_backup_in_a_folder_restores_exactly_the_orders_of_the_city() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn good_backup_in_a_store_that_locks_objects_restores_exactly_the_orders_of_the_city() {
+    Box::pin(play(2, 1, Some(locking_bucket().await))).await;
+}
+
+async fn locking_bucket() -> Bucket {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let bucket = Bucket::at(&listener.local_addr().unwrap().to_string(), OURS).await;
     let objects = Arc::default();
     let routes = axum::Router::new().fallback(store).with_state(Arc::clone(&objects));
     tokio::spawn(async { axum::serve(listener, routes).await });
-    Box::pin(play(2, 1, Some(Bucket { name: "r2", objects: Some(objects), ..bucket }))).await;
+    Bucket { name: "r2", objects: Some(objects), ..bucket }
+}
+
+/// Lives in which nothing but the operator's last recovery file is left for the restore.
+mod with_a_recovery_file {
+    use super::*;
+
+    #[derive(Clone, Copy, Debug)]
+    enum FileStep {
+        Other(Step),
+        NewKeyWithoutDownload,
+        NewKeyAndDownload,
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn last_downloaded_file_restores_every_order_and_person_from_a_folder() {
+        Box::pin(play_with_file(4, None)).await;
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn last_downloaded_file_restores_every_order_and_person_from_a_store_that_locks() {
+        Box::pin(play_with_file(5, Some(locking_bucket().await))).await;
+    }
+
+    async fn play_with_file(seed: u64, bucket: Option<Bucket>) {
+        let others = [Step::Kill, Step::Copy, Step::Twin].map(FileStep::Other);
+        let of_keys = [FileStep::NewKeyWithoutDownload, FileStep::NewKeyAndDownload];
+        let (seed, steps) = shuffled(seed, [&others[..], &of_keys].concat());
+        let (mut life, kitchen) = begin(bucket, true).await;
+        let mut file = life.save_file().await;
+        let mut is_current = true;
+        for step in [FileStep::Other(Step::Damage)].into_iter().chain(steps) {
+            eprintln!("seed {seed}: {step:?}");
+            match step {
+                FileStep::Other(step) => Box::pin(life.take(step, &kitchen)).await,
+                FileStep::NewKeyWithoutDownload => {
+                    life.restart_with_new_key().await;
+                    is_current = false;
+                }
+                FileStep::NewKeyAndDownload => {
+                    life.restart_with_new_key().await;
+                    file = life.save_file().await;
+                    is_current = true;
+                }
+            }
+            Box::pin(life.check_file(&kitchen, &file, is_current)).await;
+        }
+    }
+
+    impl Life {
+        async fn save_file(&self) -> String {
+            let desk = self.city.by(1, &self.city.founder().await);
+            let file = download(&desk).await;
+            prove(&desk, &file).await;
+            file
+        }
+
+        async fn restart_with_new_key(&mut self) {
+            self.city.stop_all().await;
+            self.add_key();
+            self.city.start_all().await;
+        }
+
+        /// Checks that fd says "good" exactly if the file is current. An outdated file must still
+        /// restore the orders, since nothing may be encrypted again before the next is proven.
+        async fn check_file(&mut self, kitchen: &TestKitchen, file: &str, is_current: bool) {
+            self.order(kitchen).await;
+            let founder = self.city.founder().await;
+            if self.rival_order.take().is_some() {
+                backed_up(&self.city, &founder).await;
+                let status = self.status("fd asks for a choice", |it| to_keep(it).is_some()).await;
+                fdnode(self.city.config(1), &["backup", "keep", &to_keep(&status).unwrap()])
+                    .unwrap();
+                self.status("the choice is seen", |it| to_keep(it).is_none()).await;
+            }
+            make_base(&self.city, 1, &founder).await;
+            backed_up(&self.city, &founder).await;
+            let status = async || crate::fdctl::fdctl(&self.city, &founder, "backup status").await;
+            if is_current {
+                until("the backup is called good", async || status().await.ok()).await;
+            } else {
+                status().await.expect_err("the file is outdated");
+            }
+            let mut machine = machine_with(file);
+            machine.spawn(&["--restore", "keys.txt", "--rehearse", "--no-start"]);
+            let told = machine.printed("Nothing was started").await;
+            assert!(machine.ended().await, "{told}");
+            assert_eq!(self.orders_in(&machine.dir.join("data/node1"), &told), self.orders);
+        }
+    }
 }
 
 mod counterparts {

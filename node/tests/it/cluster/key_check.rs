@@ -80,6 +80,7 @@ async fn new_node_detects_wrong_secrets_when_it_joins_the_city() {
     (config.node.http_listen, config.node.http_advertise) = (http, http.to_string());
     (config.node.raft_listen, config.node.raft_advertise) = (raft, raft.to_string());
     config.cluster = Cluster { bootstrap: false, members: Vec::new() };
+    let right = config.clone();
     config.secrets.city_key = other_key(&city);
     let fourth = Node::start_by(config, WallClock::default()).await.unwrap();
     let member = json!({"id": 4, "raft_addr": raft.to_string(), "http_addr": http.to_string()});
@@ -89,6 +90,16 @@ async fn new_node_detects_wrong_secrets_when_it_joins_the_city() {
     let (_, why) = tokio::join!(adding, tokio::time::timeout(PATIENCE, fourth.failed()));
     let why = why.expect("it stops");
     assert!(why.contains("secrets.city_key is not the key of this city"), "{why}");
+    fourth.stop().await;
+
+    let start = async || Node::start_by(right.clone(), WallClock::default()).await.ok();
+    let fourth = until("the corrected key is enough", start).await;
+    let member = json!({"id": 4, "raft_addr": raft.to_string(), "http_addr": http.to_string()});
+    until("the node is added", async || {
+        let added = city.by(1, &founder).post("/v1/admin/cluster/nodes", member.clone()).await;
+        (added.status == 200).then_some(())
+    })
+    .await;
     fourth.stop().await;
     city.end().await;
 }

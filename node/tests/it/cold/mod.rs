@@ -6,6 +6,7 @@ mod counterparts;
 mod crowd;
 mod doctor;
 mod entered;
+mod erasures;
 mod faults;
 mod pictures;
 mod recalls;
@@ -16,12 +17,12 @@ mod years;
 
 use crate::city::{CitySetup, TestCity, until};
 use crate::http::{Api, HttpResponse, send};
+use crate::marks::files_in;
 use crate::orders::walks::state_is;
 use crate::people::{DOOR, TestCourier, TestKitchen, TestPerson, order, point};
 use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
 use tempfile::TempDir;
 
 pub(crate) const COLD: &str = "/v1/admin/cold";
@@ -34,15 +35,6 @@ fn folders() -> (TempDir, CitySetup) {
     ["to", "copy"].iter().for_each(|name| std::fs::create_dir(dir.path().join(name)).unwrap());
     let tables = format!("[cold]\nto = {:?}\n", dir.path().join("to"));
     (dir, CitySetup { tables, ..CitySetup::default() })
-}
-
-/// Returns the paths of all files below a folder.
-fn files_in(folder: &Path) -> Vec<PathBuf> {
-    let paths = std::fs::read_dir(folder).into_iter().flatten().map(|entry| entry.unwrap().path());
-    let mut all: Vec<_> =
-        paths.flat_map(|path| if path.is_dir() { files_in(&path) } else { vec![path] }).collect();
-    all.sort();
-    all
 }
 
 fn text(value: &Value) -> &str {

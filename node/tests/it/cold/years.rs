@@ -50,7 +50,7 @@ impl Years {
         tokio::time::sleep(Duration::from_secs(6)).await;
         self.shop.city.stop_all().await;
         let data = self.shop.city.config(1).node.data_dir.clone();
-        let open = async || storage::open(&data, &storage::Settings::default()).ok();
+        let open = async || storage::open(&data, &storage::Settings::for_tests()).ok();
         let (writer, reader) = until("the data folder is free", open).await;
         writer.flush().unwrap();
         reader.compaction_steps().iter().for_each(|step| reader.compact(step));

@@ -103,7 +103,8 @@ fn moved_door_enters_the_fraud_history_and_keeps_its_price_at_another_time() {
     let mut city = OneOrder::new();
     let total = city.order().receipt.total;
     city.change("op", 900, None);
-    assert!(city.0.city.traces.contains_key(&TraceKey::door(NUMBER, city.order().door().unwrap())));
+    let door = TraceKey::door(city.0.city.city.as_ref().unwrap(), city.order().door().unwrap());
+    assert!(city.0.city.traces.contains_key(&door));
     city.change("alice", 0, city.later());
     assert_eq!(city.order().receipt.total, total);
 }

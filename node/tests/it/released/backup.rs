@@ -80,7 +80,7 @@ async fn cold_files_are_intact(desk: &Api) {
 }
 
 /// Adds the places of the backup to the node's configuration. Returns its text without them.
-fn configure_backup(dir: &Path) -> String {
+pub(super) fn configure_backup(dir: &Path) -> String {
     let [to, keys] = PLACES.map(|name| {
         fs::create_dir_all(dir.join(name)).unwrap();
         dir.join(name).display().to_string()
@@ -137,7 +137,11 @@ pub(super) async fn write(folder: &Folder) {
 }
 
 /// Waits until a field of the backup's status has a wanted value, and returns it.
-async fn status(opened: &ReleasedNode, field: &str, wanted: impl Fn(&Value) -> bool) -> Value {
+pub(super) async fn status(
+    opened: &ReleasedNode,
+    field: &str,
+    wanted: impl Fn(&Value) -> bool,
+) -> Value {
     let founder = opened.by(&json!("founder"));
     until("the backup has advanced", async || {
         opened.tick();

@@ -87,7 +87,7 @@ pub(super) fn config(dir: &Path) -> Config {
 /// Waits until a data folder can be opened. Tasks that are still ending keep it for a moment.
 pub(super) async fn until_free(data: &Path) {
     until("the data folder is free", async || {
-        storage::open(data, &storage::Settings::default()).ok().map(drop)
+        storage::open(data, &storage::Settings::for_tests()).ok().map(drop)
     })
     .await;
 }

@@ -10,6 +10,7 @@ mod boundaries;
 mod cold;
 mod corrections;
 mod decisions;
+mod encryption;
 mod fallbacks;
 mod folder;
 mod level_five;

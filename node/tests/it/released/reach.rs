@@ -4,14 +4,17 @@ use super::story::CommandHistory;
 use domain::script::without_rules;
 use domain::{Level, Proposal, Rule};
 
-/// Rules that only nodes ask for, before they propose a command. `apply` never does.
-const OF_NODES: [Rule; 6] = [
+/// Rules that only nodes ask for, or only the founding and the rise of the level, which come before
+/// the story.
+const OF_NODES: [Rule; 8] = [
     Rule::MailAfterSms,
     Rule::OrderAllergies,
     Rule::SealedDoorPoints,
     Rule::GuardedTime,
     Rule::Corrections,
     Rule::AlcoholAnswers,
+    Rule::EncryptedStorage,
+    Rule::SecretDoorHashes,
 ];
 
 #[test]

@@ -92,7 +92,7 @@ async fn data_folder_of_this_release_is_written() {
 }
 
 /// Founds the city without a login, as `fdnode serve` does, and lets its operator choose one.
-async fn found_by_link(dir: TempDir) -> TempDir {
+pub(super) async fn found_by_link(dir: TempDir) -> TempDir {
     let file = dir.path().join("node.toml");
     let text = fs::read_to_string(&file).unwrap();
     fs::write(&file, text.replace(FOUNDER, Secrets::UNCLAIMED_LOGIN)).unwrap();
@@ -150,7 +150,7 @@ keep_days = 3650
 
 /// Stores the prepared list of test commands in the node's log one by one, at their times.
 async fn tell_story(data: &Path) -> LoggedStory {
-    let (writer, reader) = storage::open(data, &storage::Settings::default()).unwrap();
+    let (writer, reader) = storage::open(data, &storage::Settings::for_tests()).unwrap();
     let clock = Arc::new(AtomicI64::new(0));
     let city = CityHandle::start(settings(&clock), writer).await.unwrap();
     city.leadership().wait_for(|now| now.leads).await.unwrap();
@@ -177,7 +177,7 @@ async fn tell_story(data: &Path) -> LoggedStory {
     LoggedStory { half, end: story.end, hashes, levels: (before + 1, levels) }
 }
 
-fn settings(clock: &Arc<AtomicI64>) -> Settings {
+pub(super) fn settings(clock: &Arc<AtomicI64>) -> Settings {
     let clock = Arc::clone(clock);
     Settings {
         city_id: SLUG.to_owned(),
@@ -207,7 +207,7 @@ pub(super) async fn rest(city: &CityHandle) {
 }
 
 fn open(data: &Path) -> (Writer, Reader) {
-    storage::open(data, &storage::Settings::default()).unwrap()
+    storage::open(data, &storage::Settings::for_tests()).unwrap()
 }
 
 /// Index of the last log entry, with hashes of the state and the audit chain.

@@ -7,6 +7,6 @@ pub(crate) mod invitations;
 mod network;
 mod new_keys;
 pub(crate) mod process;
-mod recovery;
+pub(crate) mod recovery;
 mod small;
 mod three_machines;

@@ -18,7 +18,7 @@ const FILE: &str = "/v1/admin/recovery/file";
 pub(super) const BACKUP: &str = "/v1/admin/services/backup";
 
 /// Returns the line with the passphrase, followed by the file.
-pub(super) async fn download(desk: &Api) -> String {
+pub(crate) async fn download(desk: &Api) -> String {
     let answer = desk.post(FILE, json!({})).await;
     assert_eq!(answer.header("cache-control"), Some("no-store"));
     let RecoveryDownload { text, passphrase, .. } = serde_json::from_value(answer.ok(200)).unwrap();
@@ -32,7 +32,7 @@ pub(super) async fn upload(desk: &Api, text: &str) -> HttpResponse {
 }
 
 /// Proves a file, after which the backup has all earlier changes.
-pub(super) async fn prove(desk: &Api, text: &str) {
+pub(crate) async fn prove(desk: &Api, text: &str) {
     upload(desk, text).await.ok(200);
     let ended = result(desk).await;
     assert_eq!(ended["state"], "proved", "{ended}");
@@ -54,7 +54,7 @@ pub(super) async fn step(desk: &Api) -> Option<bool> {
 }
 
 /// Prepares an empty machine that has the file `keys.txt`, and knows its passphrase.
-pub(super) fn machine_with(download: &str) -> ServedNode {
+pub(crate) fn machine_with(download: &str) -> ServedNode {
     let (line, text) = download.split_once('\n').unwrap();
     let mut node = ServedNode::new();
     node.passphrase = line.strip_prefix(PASSPHRASE_LINE).map(str::to_owned);

@@ -58,7 +58,7 @@ struct Replica {
 
 impl Replica {
     fn open(dir: &Path) -> Self {
-        let (writer, reader) = storage::open(dir, &Settings::default()).unwrap();
+        let (writer, reader) = storage::open(dir, &Settings::for_tests()).unwrap();
         let machine = StateMachine::open(Arc::new(writer), 0, WallClock::default()).unwrap();
         Self { machine, reader }
     }

@@ -106,6 +106,7 @@ mod tests {
             revision: 5,
         };
         let terms = PayeeTerms {
+            former: None,
             next_commission: None,
             employment: domain::payout::Employment::default(),
             tax: None,

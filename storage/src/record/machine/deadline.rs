@@ -49,6 +49,7 @@ const PROPOSAL_LAPSES: u8 = 64;
 const MESSAGES_END: u8 = 65;
 const INVOICE_DUE: u8 = 66;
 const ROTA_GOES_ON: u8 = 67;
+const FORMER_COURIER_DUE: u8 = 68;
 
 /// Returns the key of a deadline in the queue.
 pub(crate) fn row(deadline: &Deadline) -> RowKey {
@@ -85,6 +86,7 @@ pub(crate) fn row(deadline: &Deadline) -> RowKey {
         Due::ProposalLapses(id) => row.byte(PROPOSAL_LAPSES).bytes(&id.0),
         Due::InvoiceDue(id) => row.byte(INVOICE_DUE).bytes(&id.0),
         Due::RotaGoesOn(id) => row.byte(ROTA_GOES_ON).bytes(&id.0),
+        Due::FormerCourierDue(id) => row.byte(FORMER_COURIER_DUE).bytes(&id.0),
         Due::MessagesEnd(id) => row.byte(MESSAGES_END).bytes(&id.0),
         Due::OwnDeliveryDue(id) => row.byte(OWN_DELIVERY_DUE).bytes(&id.0),
         Due::RoleEnds(id) => row.byte(ROLE_ENDS).bytes(&id.0),
@@ -150,6 +152,7 @@ pub(crate) fn deadline_of(row: &[u8]) -> Option<Deadline> {
         PROPOSAL_LAPSES => Due::ProposalLapses(domain::ids::DecisionId(parts.array()?)),
         INVOICE_DUE => Due::InvoiceDue(RestaurantId(parts.array()?)),
         ROTA_GOES_ON => Due::RotaGoesOn(CourierId(parts.array()?)),
+        FORMER_COURIER_DUE => Due::FormerCourierDue(CourierId(parts.array()?)),
         MESSAGES_END => Due::MessagesEnd(OrderId(parts.array()?)),
         OWN_DELIVERY_DUE => Due::OwnDeliveryDue(OrderId(parts.array()?)),
         ROLE_ENDS => Due::RoleEnds(AccountId(parts.array()?)),

@@ -6,8 +6,11 @@
 //! - of the city: kind, state and padding to the length of an id, time in reverse order, claim id
 
 use crate::column::{Column, KeyKind};
-use crate::record::{IndexRow, Record};
+use crate::engine::DecryptedRows;
+use crate::query::corrupt_row;
+use crate::record::{IndexRow, Record, tail};
 use crate::row::RowKey;
+use domain::Unreadable;
 use domain::claim::{Claim, ClaimState};
 use domain::ids::{AccountId, ClaimId, RestaurantId};
 
@@ -24,6 +27,15 @@ pub(crate) fn of_customer(id: AccountId) -> RowKey {
 /// Returns the start of the keys of the city's claims in one state.
 pub(crate) fn of_city(state: ClaimState) -> RowKey {
     RowKey::new(KeyKind::ClaimOfCity).byte(state_byte(state)).bytes(&[0; 15])
+}
+
+/// Reads the ids in the rows of a list.
+pub(crate) fn ids(rows: DecryptedRows<'_>) -> Result<Vec<ClaimId>, Unreadable> {
+    rows.map(|row| {
+        let (key, _) = row?;
+        Ok(ClaimId(tail(&key).ok_or_else(|| corrupt_row(&key))?.1))
+    })
+    .collect()
 }
 
 /// Returns the number of a state in stored keys. It must never change.

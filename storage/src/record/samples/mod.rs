@@ -178,6 +178,7 @@ pub(crate) fn city() -> City {
         restored: None,
         time: None,
         start: None,
+        door_secret: None,
     }
 }
 

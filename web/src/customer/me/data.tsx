@@ -134,6 +134,14 @@ const Leave = ({ onClose }: { onClose: () => void }) => {
       <p>
         <Icon name="alert" /> {t("leave_what")} {hasCities() && visitText("in_all_cities")}
       </p>
+      <p>{t("leave_loses")}</p>
+      <ul class="soft small">
+        <li>{t("leave_books")}</li>
+        <li>{t("leave_stars")}</li>
+        <li>{t("leave_debts")}</li>
+        {user()?.courier_id && <li>{t("leave_courier")}</li>}
+        <li>{t("leave_copies")}</li>
+      </ul>
       {isByCode ? (
         <Field
           key="code"

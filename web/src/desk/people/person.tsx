@@ -33,6 +33,7 @@ import { may, mayJudge } from "../rights.ts";
 import { BanState } from "./ban.tsx";
 import { ShowContact } from "./contact.tsx";
 import { EndRoleDeed, RoleDeed } from "./roles.tsx";
+import { SetAside } from "./set-aside.tsx";
 
 /** Loads and shows a person. Each visit of this page is recorded in the audit log. */
 export const Person = ({ id }: { id: string }) => (
@@ -69,6 +70,7 @@ const PersonView = ({ id, of }: { id: string; of: PersonFound }) => {
   const owed = tab.all?.[0];
   return (
     <div class="stack apart">
+      {of.is_set_aside && <SetAside id={id} />}
       <section class="card side wrap top">
         <Facts
           of={[

@@ -33,7 +33,7 @@ const useCodeSteps = ({ contact, purpose }: AwaitedCode) => {
     const missing = await enterCode({
       login: contact,
       code: digits,
-      name: step.value === "name" ? name.value.trim() : undefined,
+      name: (step.value !== "password" && name.value.trim()) || undefined,
       password: step.value.endsWith("password") ? password.value : undefined,
       keep: (canKeep.value && step.value === "password") || undefined,
     });
@@ -71,6 +71,10 @@ export const CodeSteps = ({ awaited, isTest, children }: CodeSteps) => {
   const { step, code, name, password, wrong, isResent, send, sendAgain } = useCodeSteps(awaited);
   const isReset = awaited.purpose === "reset";
   const isNew = isReset || step.value === "new_password";
+  const warning = account.value ? "clears_account" : "opens_new_account";
+  const nameField = (problem: string | undefined) => (
+    <Field label={shared("your_name")} value={name} autocomplete="name" maxLength={200} problem={problem} />
+  );
   const passwordField = (problem: string | undefined) => (
     <Field
       label={shared(isNew ? "new_password" : "password")}
@@ -87,13 +91,7 @@ export const CodeSteps = ({ awaited, isTest, children }: CodeSteps) => {
         {(problems) => (
           <>
             <p>{shared("welcome")}</p>
-            <Field
-              label={shared("your_name")}
-              value={name}
-              autocomplete="name"
-              maxLength={200}
-              problem={problems["/name"]}
-            />
+            {nameField(problems["/name"])}
             <LegalConsent />
           </>
         )}
@@ -112,7 +110,8 @@ export const CodeSteps = ({ awaited, isTest, children }: CodeSteps) => {
       >
         {(problems) => (
           <>
-            <p>{shared(isNew ? "clears_account" : "keep_password")}</p>
+            <p>{shared(isNew ? warning : "keep_password")}</p>
+            {isNew && !account.value && nameField(problems["/name"])}
             {passwordField(problems["/password"])}
             <Button kind="quiet" onPress={other}>
               {shared(isNew ? "back" : "forgot_password")}
@@ -141,7 +140,7 @@ export const CodeSteps = ({ awaited, isTest, children }: CodeSteps) => {
             />
             {isResent.value && <p role="status">{shared("sent_again")}</p>}
             {isReset && passwordField(problems["/password"])}
-            {isReset && !me.value?.verified && <p class="soft small">{shared("clears_account")}</p>}
+            {isReset && !me.value?.verified && <p class="soft small">{shared(warning)}</p>}
           </>
         )}
       </AccountForm>

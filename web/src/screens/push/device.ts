@@ -198,6 +198,8 @@ export const startPush = (name: PushingApp, path: string, open: (address: string
   window.addEventListener("focus", look);
   effect(() => {
     newLogins.value;
+    // A login can end without a logout. Staff still need their alerts then, to log in again.
+    if (name === "customer" && !account.value && device.peek()) untracked(leave);
     if (!(account.value && cityKey.value)) return undefined;
     const stop = new AbortController();
     untracked(() => void renew(stop.signal));

@@ -8,6 +8,7 @@ mod first_operator;
 mod limited;
 mod requirements;
 mod reset;
+mod returning;
 
 pub use check::{CheckFactor, FactorProof};
 pub use contacts::{DropContact, OwnContact, SetContact};
@@ -16,6 +17,7 @@ pub use first_operator::SetFirstOperator;
 pub use limited::{acting_account, is_limited_operator};
 pub use requirements::{FactorRequirement, lacks_fresh_login, lacks_required_factor};
 pub use reset::{RecoverAccount, ResetFactors};
+pub use returning::ReturnAccount;
 
 pub(crate) use check::require_checked;
 pub(crate) use limited::require_reach_of;
@@ -76,6 +78,9 @@ commands! {
         SetFirstOperator(c: SetFirstOperator) = "set_first_operator", login Any, since Level::FOUR,
             about text(c.account_id), while_closed true
             => first_operator::set_first_operator(city, stamp, actor, c);
+        Return(c: ReturnAccount) = "return_account", login Any, since Level::SIX,
+            about text(c.account_id), because &*c.reason
+            => returning::return_account(city, stamp, actor, c);
     }
 
     /// Id of the account or session that the command is about, for the audit chain.

@@ -8,7 +8,7 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::AccountId;
-use crate::limits::{NAME_LETTERS, RECOVERY_PASSWORD_MS, TEXT_LETTERS};
+use crate::limits::{NAME_LETTERS, RECOVERY_PASSWORD_MS};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::sealed::Digest;
@@ -49,7 +49,7 @@ pub(super) fn reset_factors(
         return Ok(Outcome::unchanged(account.revision));
     }
     require_fresh(city, stamp, actor)?;
-    field::letters("/reason", command.reason.trim(), 1..=TEXT_LETTERS)?;
+    field::newer_reason(stamp.level, command.reason.trim(), 1)?;
     Ok(without_factors(Changes::new(stamp), account))
 }
 

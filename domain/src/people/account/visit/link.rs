@@ -1,4 +1,4 @@
-//! Separates the owner of a contact from a stranger who has signed up with it in another city.
+//! Separates the owner of a contact from a stranger who has signed up with it.
 
 use crate::account::erased_contact::pass_tab;
 use crate::account::sign_up::{check, new_account};
@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use std::sync::Arc;
 
-/// Takes a contact from an unverified visitor, and creates an empty account for the person who has
+/// Takes a contact from an unconfirmed account, and creates an empty one for the person who has
 /// a code for it. The code stays valid for the login that follows.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReleaseContact {
@@ -44,7 +44,7 @@ pub(super) fn release_contact(
         return Err(Rejection::CodeWrong.into());
     }
     let holder = city.account_by_login(owner.login)?.ok_or(Rejection::CodeWrong)?;
-    let holder = city.account(holder)?.filter(|it| it.is_unproven_visitor());
+    let holder = city.account(holder)?.filter(|it| it.may_be_of_stranger(stamp.level));
     let holder = holder.ok_or(Rejection::ContactTaken)?;
     // The visitor may be the owner, who must not lose a ban in this way.
     if holder.is_banned_at(stamp.at) {
@@ -53,24 +53,44 @@ pub(super) fn release_contact(
     check(&owner)?;
     let mut changes = Changes::new(stamp);
     // Nor must the owner lose what the contact has brought along from an erased account.
-    if city.tab(holder.id)?.is_some_and(|tab| !tab.earlier.is_empty()) {
-        pass_tab(city, &mut changes, (holder.id, owner.account_id), true, false)?;
+    match city.tab(holder.id)? {
+        // A code must not rid a resident of their own debt or used coupons either.
+        Some(tab) if holder.is_resident() => {
+            let is_barred = !tab.debt.is_zero() || !tab.bound.is_empty();
+            pass_tab(city, &mut changes, (holder.id, owner.account_id), false, is_barred)?;
+        }
+        Some(tab) if !tab.earlier.is_empty() => {
+            pass_tab(city, &mut changes, (holder.id, owner.account_id), true, false)?;
+        }
+        Some(_) | None => {}
     }
-    set_aside(&mut changes, holder);
+    let mut holder = Arc::unwrap_or_clone(holder);
+    if holder.is_resident() {
+        clear_account(city, &mut changes, &mut holder)?;
+        drop_link(&mut changes, &mut holder);
+        holder.password.clear();
+        holder.request = crate::account::NO_REQUEST;
+    }
+    set_aside(&mut changes, Arc::new(holder));
     let account = Account { verified_at: Some(stamp.at), ..new_account(stamp, owner) };
     changes.event(Event::AccountSignedUp { account_id: account.id });
     changes.write(Write::Account(Arc::new(account)));
     Ok(changes.yes())
 }
 
+/// Id of the account that the owner of a contact gets when they take it from this one.
+pub fn successor_of(account_id: AccountId) -> AccountId {
+    AccountId::derive(account_id.city(), &[b"owner", &account_id.0])
+}
+
 /// Login of an account that cannot be found by its contact, because another account has that.
-pub(super) fn unlisted_login(account_id: AccountId) -> Digest {
+pub(crate) fn unlisted_login(account_id: AccountId) -> Digest {
     Digest(Sha256::digest(account_id.0).into())
 }
 
-/// Ends the sessions of a visitor account and frees its contact. It keeps its orders and saved
+/// Ends the sessions of an account and frees its contact. It keeps its orders and saved
 /// items.
-pub(super) fn set_aside(changes: &mut Changes, account: Arc<Account>) {
+pub(crate) fn set_aside(changes: &mut Changes, account: Arc<Account>) {
     let mut account = Arc::unwrap_or_clone(account);
     account.login = unlisted_login(account.id);
     account.second_contact = None;

@@ -93,7 +93,7 @@ impl Account {
         self.home.as_ref().is_none_or(|home| home.linked)
     }
 
-    fn has_role(&self) -> bool {
+    pub(crate) fn has_role(&self) -> bool {
         self.operator.is_some() || self.courier.is_some() || !self.staff.is_empty()
     }
 }

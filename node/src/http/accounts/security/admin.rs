@@ -2,7 +2,7 @@
 
 use super::warning::warn;
 use crate::http::accounts::login::LoginContext;
-use crate::http::request::auth::{FullAccess, Operator};
+use crate::http::request::auth::{FullAccess, Operator, Writes};
 use crate::http::request::body::Json;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params;
@@ -14,7 +14,9 @@ use axum::extract::Path;
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use domain::account::Account;
-use domain::account::security::{FactorRequirement, RecoverAccount, ResetFactors, SecurityCommand};
+use domain::account::security::{
+    FactorRequirement, OwnContact, RecoverAccount, ResetFactors, ReturnAccount, SecurityCommand,
+};
 use domain::time::Timestamp;
 use domain::{Actor, Rejection};
 use node_outbound::notices::LoginChange;
@@ -73,6 +75,38 @@ pub(crate) async fn reset_factors(
     if done.changed {
         warn(&desk, &account, LoginChange::SecondFactor)?;
     }
+    Ok((StatusCode::NO_CONTENT, done, ()))
+}
+
+/// Return an account that was set aside to its person
+///
+/// An account is set aside when the first code for its contact is used without its password. Make
+/// sure that the caller is its person, and enter their contact. They then log in with a code.
+///
+/// The contact must be free, or belong to the account that took this one's place. That one is set
+/// aside in turn, unless it has an open order, a debt, a ban, a role or a second factor. An account
+/// with a role needs the role `operator`. You need a login of the last 15 minutes.
+#[utoipa::path(post, path = "/accounts/{id}/return", tag = "admin",
+    params(("id" = String, Path, description = "Account id, acc_..")),
+    request_body = shape::ReturnAccountRequest,
+    responses((status = 204, description = "The account has the contact")))]
+pub(crate) async fn return_account(
+    operator: Operator<Writes>,
+    desk: LoginContext,
+    Path(id): Path<String>,
+    Json(body): Json<shape::ReturnAccountRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let account_id = params::id(&id, Code::AccountUnknown)?;
+    let account = desk.reads.newest().await?.view.account(account_id)?;
+    account.filter(|it| it.is_anybody()).ok_or(Rejection::AccountUnknown)?;
+    let typed = desk.contacts.read(&body.contact);
+    let typed =
+        typed.map_err(|why| ApiError::field(Code::FieldInvalid, "/contact", why.to_string()))?;
+    let login = desk.login_of(&typed).await?;
+    let contact = OwnContact { login, contact: desk.vault.seal(account_id, &typed.text)? };
+    let command =
+        SecurityCommand::Return(ReturnAccount { account_id, contact, reason: body.reason });
+    let done = desk.log.propose(operator.caller.actor(), command.into()).await?;
     Ok((StatusCode::NO_CONTENT, done, ()))
 }
 

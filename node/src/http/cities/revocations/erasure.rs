@@ -115,13 +115,13 @@ pub(super) async fn at_home(
 }
 
 fn ordered(account_id: AccountId, reason: String) -> ErasePerson {
-    ErasePerson { account_id, reason: Some(reason), password: None, from: None }
+    ErasePerson { account_id, reason: Some(reason), password: None, from: None, courier_name: None }
 }
 
 fn confirmed(logins: &LoginContext, account: &Account) -> ApiResult<ErasePerson> {
     let (password, from) =
         (Some(hashed(account.password.as_bytes())), logins.network_at(account.login)?);
-    Ok(ErasePerson { account_id: account.id, reason: None, password, from })
+    Ok(ErasePerson { account_id: account.id, reason: None, password, from, courier_name: None })
 }
 
 /// Lets the home erase a visitor. Returns this city's proof, or the home's while this city is

@@ -116,10 +116,7 @@ pub(super) fn name_of(view: &CityView, vault: &Vault, payee: Payee) -> ApiResult
         Payee::Restaurant(id) => {
             view.restaurant(view.restaurant_of_payee(id)?)?.map(|it| companies::name(&it, id))
         }
-        Payee::Courier(id) => {
-            let account = view.courier(id)?.map(|it| view.account(it.account_id)).transpose()?;
-            account.flatten().and_then(|account| vault.open(account.id, &account.name))
-        }
+        Payee::Courier(id) => sealing::courier_name(vault, view, id)?,
     };
     Ok(name.filter(|name| !name.is_empty()).unwrap_or_else(|| payee.holder().to_string()))
 }

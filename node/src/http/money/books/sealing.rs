@@ -28,6 +28,7 @@ use storage::CityView;
 /// Labels that tie a ciphertext to its purpose.
 const BANK: AccountId = AccountId(*b"bank accounts\0\0\0");
 const SELLER: AccountId = AccountId(*b"tax details\0\0\0\0\0");
+const COURIER: AccountId = AccountId(*b"former couriers\0");
 const PARTY: AccountId = AccountId(*b"names on papers\0");
 
 /// Checks and encrypts the buyer of an order.
@@ -114,6 +115,42 @@ pub(crate) fn tax_details(
     view.payee(payee.holder())?
         .and_then(|it| Some(open(vault, SELLER, &it.tax.as_ref()?.sealed)))
         .transpose()
+}
+
+/// Encrypts the name of a courier who is about to be erased. `None` for other people.
+pub(crate) fn seal_courier_name(
+    vault: &Vault,
+    view: &CityView,
+    id: AccountId,
+) -> ApiResult<Option<Sealed>> {
+    if !view.has_rule(domain::Rule::FullErasure)? {
+        return Ok(None);
+    }
+    let account = view.account(id)?.filter(|it| it.courier.is_some());
+    let Some(name) = account.and_then(|it| vault.open(id, &it.name)) else { return Ok(None) };
+    Ok(Some(vault.seal_for_city(COURIER, &json(&name)?)?))
+}
+
+/// Finds a courier's name for the books and the payroll, also after their erasure. `None` if it is
+/// no longer kept.
+pub(crate) fn courier_name(
+    vault: &Vault,
+    view: &CityView,
+    id: CourierId,
+) -> ApiResult<Option<String>> {
+    let terms = view.payee(Holder::Courier(id))?;
+    let Some((terms, former)) = terms.as_ref().and_then(|it| Some((it, it.former.as_ref()?)))
+    else {
+        let account = view.courier(id)?.map(|it| view.account(it.account_id)).transpose()?;
+        return Ok(account.flatten().and_then(|it| vault.open(it.id, &it.name)));
+    };
+    if let Some(name) = &former.name {
+        return open(vault, COURIER, name).map(Some);
+    }
+    if let Some(details) = tax_details(vault, view, Payee::Courier(id))? {
+        return Ok(Some(details.name));
+    }
+    terms.bank.as_ref().map(|bank| Ok(open_bank(vault, &bank.sealed)?.holder)).transpose()
 }
 
 pub(super) fn open_bank(vault: &Vault, sealed: &Sealed) -> ApiResult<BankDetails> {

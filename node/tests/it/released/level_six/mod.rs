@@ -5,6 +5,7 @@ mod invoices;
 mod menus;
 mod offers;
 mod opening;
+mod people;
 
 use super::scene::{SAME, Scene};
 use domain::level::RaiseLevel;
@@ -17,4 +18,5 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     menus::tell(scene);
     offers::tell(scene);
     opening::tell(scene);
+    people::tell(scene);
 }

@@ -135,7 +135,7 @@ async fn real_leader(dir: &Path) -> CityHandle {
         process: 1,
         founds: false,
     };
-    let (writer, _) = storage::open(dir, &storage::Settings::default()).unwrap();
+    let (writer, _) = storage::open(dir, &storage::Settings::for_tests()).unwrap();
     let city = CityHandle::start(settings, writer).await.unwrap();
     city.bootstrap(vec![member]).await.unwrap();
     city.leadership().wait_for(|now| now.leader.is_some()).await.unwrap();

@@ -206,6 +206,7 @@ export const de: Translation<typeof en> = {
   set_recovery_codes: "Zweiter Faktor: neue Notfallcodes",
   check_second_factor: "Zweiter Faktor: prüfen",
   reset_second_factor: "Zweiter Faktor: zurücksetzen",
+  return_account: "Konto: zurückgeben",
   require_second_factor: "Zweiter Faktor: verlangen",
   set_first_operator: "Erster Betreiber: Anmeldung wählen",
   recover_account: "Konto: vom Server aus wiederherstellen",

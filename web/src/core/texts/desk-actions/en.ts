@@ -203,6 +203,7 @@ export const en = {
   set_recovery_codes: "Second factor: new recovery codes",
   check_second_factor: "Second factor: check",
   reset_second_factor: "Second factor: reset",
+  return_account: "Account: return",
   require_second_factor: "Second factor: require",
   set_first_operator: "First operator: choose the login",
   recover_account: "Account: recover from the server",

@@ -206,6 +206,7 @@ export const es: Translation<typeof en> = {
   set_recovery_codes: "Segundo factor: nuevos códigos de recuperación",
   check_second_factor: "Segundo factor: comprobar",
   reset_second_factor: "Segundo factor: restablecer",
+  return_account: "Cuenta: devolver",
   require_second_factor: "Segundo factor: exigir",
   set_first_operator: "Primer operador: elegir el acceso",
   recover_account: "Cuenta: recuperar desde el servidor",

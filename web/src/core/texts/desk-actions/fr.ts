@@ -206,6 +206,7 @@ export const fr: Translation<typeof en> = {
   set_recovery_codes: "Second facteur\u00a0: nouveaux codes de secours",
   check_second_factor: "Second facteur\u00a0: vérifier",
   reset_second_factor: "Second facteur\u00a0: réinitialiser",
+  return_account: "Compte\u00a0: rendre",
   require_second_factor: "Second facteur\u00a0: exiger",
   set_first_operator: "Premier opérateur\u00a0: choisir l’identifiant",
   recover_account: "Compte\u00a0: récupérer depuis le serveur",

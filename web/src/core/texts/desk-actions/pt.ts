@@ -206,6 +206,7 @@ export const pt: Translation<typeof en> = {
   set_recovery_codes: "Segundo fator: novos códigos de recuperação",
   check_second_factor: "Segundo fator: verificar",
   reset_second_factor: "Segundo fator: repor",
+  return_account: "Conta: devolver",
   require_second_factor: "Segundo fator: exigir",
   set_first_operator: "Primeiro operador: escolher o acesso",
   recover_account: "Conta: recuperar a partir do servidor",

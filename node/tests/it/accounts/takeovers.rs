@@ -1,0 +1,80 @@
+//! Tests that the owner of a contact gets nothing of a person who has signed up with it.
+
+use super::code_login::login_code;
+use crate::city::TestCity;
+use crate::orders::after_order::charged;
+use crate::people::{TestPerson, person};
+use api::codes::Code;
+use serde_json::{Value, json};
+
+/// Logs in with a code alone. `session` is a token that the request has.
+async fn by_code(city: &TestCity, login: &str, session: Option<&TestPerson>) -> TestPerson {
+    let code = login_code(city, &city.founder().await, login).await;
+    let api = session.map_or_else(|| city.at(1), |it| city.by(1, it));
+    let body = json!({"login": login, "purpose": "log_in", "code": code});
+    person(&api.post("/v1/otp/verify", body).await.ok(200), login)
+}
+
+async fn export(city: &TestCity, of: &TestPerson) -> Value {
+    city.by(1, of).post("/v1/me/export", json!({})).await.ok(200)
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn owner_of_a_mistyped_contact_gets_an_empty_account_and_support_returns_the_first() {
+    let city = TestCity::start().await;
+    let founder = city.founder().await;
+    let desk = city.by(1, &founder);
+    let kitchen = city.kitchen(&founder, "Casa").await;
+    let ana = city.somebody().await;
+    let order = format!("/v1/order/{}", charged(&city, &kitchen, &ana).await);
+    let give_back = format!("/v1/admin/accounts/{}/return", ana.account_id);
+    let to = |contact: &str| json!({"contact": contact, "reason": "knew the last order"});
+    assert_eq!(desk.post(&give_back, to("+34611222333")).await.code(), Code::FieldInvalid);
+
+    let stranger = by_code(&city, &ana.login, None).await;
+    assert_ne!(stranger.account_id, ana.account_id);
+    let all = export(&city, &stranger).await;
+    assert_eq!(all["orders"], json!([]));
+    assert_eq!(all["account"]["name"], "");
+    assert_eq!(city.by(1, &stranger).get(&order).await.code(), Code::OrderUnknown);
+    let found = desk.get(&format!("/v1/admin/accounts?q={}", ana.account_id)).await.ok(200);
+    assert_eq!(found["accounts"][0]["is_set_aside"], true);
+
+    let by_stranger = city.by(1, &stranger).post(&give_back, to(&ana.login)).await;
+    assert_eq!(by_stranger.code(), Code::Forbidden);
+    assert_eq!(desk.post(&give_back, to(&kitchen.staff.login)).await.code(), Code::ContactTaken);
+    assert_eq!(desk.post(&give_back, to("+34611222333")).await.status, 204);
+    let back = by_code(&city, "+34611222333", None).await;
+    assert_eq!(back.account_id, ana.account_id);
+    assert_eq!(export(&city, &back).await["account"]["name"], "Ana");
+    city.by(1, &back).get(&order).await.ok(200);
+    assert_eq!(export(&city, &stranger).await["account"]["contact"], ana.login);
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn person_who_forgot_the_password_gets_the_account_back_with_the_same_contact() {
+    let city = TestCity::start().await;
+    let founder = city.founder().await;
+    let ana = city.somebody().await;
+    let new = city.confirmed(&ana, "a password that is new").await;
+    assert_ne!(new.account_id, ana.account_id);
+    let give_back = format!("/v1/admin/accounts/{}/return", ana.account_id);
+    let body = json!({"contact": ana.login, "reason": "knew the address"});
+    for _repeated in 0..2 {
+        assert_eq!(city.by(1, &founder).post(&give_back, body.clone()).await.status, 204);
+    }
+    assert_eq!(by_code(&city, &ana.login, None).await.account_id, ana.account_id);
+    assert_eq!(city.by(1, &new).post("/v1/me/export", json!({})).await.status, 401);
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn first_code_keeps_the_account_only_with_a_session_of_that_account() {
+    let city = TestCity::start().await;
+    let [ana, bea] = [city.somebody().await, city.somebody().await];
+    assert_eq!(by_code(&city, &ana.login, Some(&ana)).await.account_id, ana.account_id);
+    let other = city.somebody().await;
+    assert_ne!(by_code(&city, &bea.login, Some(&other)).await.account_id, bea.account_id);
+    city.end().await;
+}

@@ -1,0 +1,46 @@
+//! Tests that a courier who erases their account is still paid, and named where the law needs it.
+
+use super::{Business, IBANS, cents, rows};
+use crate::city::until;
+use crate::few_couriers::town::{Town, lasting};
+use crate::people::PASSWORD;
+use serde_json::json;
+
+const DAY_S: i64 = 24 * 3_600;
+
+#[test]
+fn erased_courier_is_paid_and_keeps_the_name_in_reports_but_not_the_bank_account() {
+    Town::play(async |town| {
+        let mut business = Business::open(&town.city, &town.founder, town.customer.clone()).await;
+        let casa = business.restaurant(&town.city, &town.founder, "Casa").await;
+        let id = business.courier.courier_id.clone();
+        business.courier.person = lasting(&town.city, business.courier.person);
+        let own = business.by(&business.courier.person);
+        own.patch("/v1/me", json!({"name": "Carla Reyes"})).await.ok(200);
+        business.set_bank("company", "Reparto", IBANS[2]).await.ok(200);
+        business.set_bank(&id, "C. Reyes", IBANS[0]).await.ok(200);
+        let card = json!({"payment": {"method": "card", "token": "tok_visa"}});
+        business.sell(&casa, &[("meal", 2)], card).await;
+        own.delete("/v1/me", json!({"password": PASSWORD})).await.ok(200);
+
+        let year = &business.get("/v1/admin/payout-preview").await["through"];
+        let report = format!("/v1/admin/seller-report?year={}", &year.as_str().unwrap()[..4]);
+        let account = format!("/v1/admin/payout-accounts/{id}");
+        let has_bank = async || business.desk.get(&account).await.text().contains("C. Reyes");
+        town.step(31 * DAY_S).await;
+        assert!(has_bank().await, "the courier is not paid yet");
+        let preview = business.get("/v1/admin/payout-preview").await;
+        let line = rows(&preview["lines"]).iter().find(|it| it["payee"] == id).unwrap();
+        assert_eq!(line["name"], "Carla Reyes", "{line}");
+        assert!(cents(&line["amount"]) > 0, "{line}");
+        let run = business.run("").await;
+        assert!(business.file(&run, &run, false).await.text().contains(IBANS[0]));
+        business.desk.post(&format!("{run}/paid"), json!({})).await.ok(200);
+
+        town.step(31 * DAY_S).await;
+        assert!(has_bank().await, "the bank may still return the payout");
+        town.step(31 * DAY_S).await;
+        until("the bank account is deleted", async || (!has_bank().await).then_some(())).await;
+        assert!(business.desk.get(&report).await.text().contains("Carla Reyes"));
+    });
+}
