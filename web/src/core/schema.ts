@@ -3615,6 +3615,7 @@ export type PersonFound = {
   account_id: string;
   created_at: Time;
   home_city?: number | null;
+  is_set_aside?: boolean;
   name: string;
 };
 export type PersonRequest = {
@@ -4317,6 +4318,10 @@ export type Retried = {
 };
 export type RetryRequest = {
   payment: Payment;
+};
+export type ReturnAccountRequest = {
+  contact: string;
+  reason: string;
 };
 export type Review = {
   accuracy?: number | null;
@@ -5337,6 +5342,13 @@ export type Routes = {
     query: None;
     headers: None;
     body: FactorResetRequest;
+    answer: undefined;
+  };
+  "POST /v1/admin/accounts/{id}/return": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: ReturnAccountRequest;
     answer: undefined;
   };
   "GET /v1/admin/accounts/{id}/tab": {

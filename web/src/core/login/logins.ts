@@ -17,7 +17,11 @@ import { adopt, newLogins } from "./visits.ts";
 const LOGOUT_MS = 3_000;
 
 /** Sends the login too, if there is one. Without it, an account's first code opens a new one. */
-const withCode = <Body>(body: Body) => ({ body, key: awaitedCode.peek()?.key, anonymous: !login.peek() });
+const withCode = <Body>(body: Body) => ({
+  body,
+  key: awaitedCode.peek()?.key,
+  anonymous: !login.peek(),
+});
 
 /** Logs in with a password. */
 export const logIn = async (contact: string, password: string): Promise<void> =>

@@ -73,7 +73,13 @@ export const CodeSteps = ({ awaited, isTest, children }: CodeSteps) => {
   const isNew = isReset || step.value === "new_password";
   const warning = account.value ? "clears_account" : "opens_new_account";
   const nameField = (problem: string | undefined) => (
-    <Field label={shared("your_name")} value={name} autocomplete="name" maxLength={200} problem={problem} />
+    <Field
+      label={shared("your_name")}
+      value={name}
+      autocomplete="name"
+      maxLength={200}
+      problem={problem}
+    />
   );
   const passwordField = (problem: string | undefined) => (
     <Field

@@ -58,13 +58,19 @@ export const de: Translation<typeof en> = {
   my_data: "Meine Daten",
   leave: "Mein Konto löschen",
   leave_hint: "Löscht Ihr Konto und Ihre persönlichen Daten endgültig.",
-  leave_what: "Name, Kontakte, Adressen, Karten, Nachrichten, Bewertungstexte und Reklamationen werden gelöscht. Das lässt sich nicht rückgängig machen.",
-  leave_loses: "Sie verzichten auf offene Gutscheine, unentschiedene Reklamationen und noch nicht erhaltene Erstattungen für Barzahlungen.",
-  leave_books: "Für das Finanzamt bleiben Bestellungen ohne Name und Adresse gespeichert, meist zehn Jahre. Rechnungen behalten den Namen darauf.",
+  leave_what:
+    "Name, Kontakte, Adressen, Karten, Nachrichten, Bewertungstexte und Reklamationen werden gelöscht. Das lässt sich nicht rückgängig machen.",
+  leave_loses:
+    "Sie verzichten auf offene Gutscheine, unentschiedene Reklamationen und noch nicht erhaltene Erstattungen für Barzahlungen.",
+  leave_books:
+    "Für das Finanzamt bleiben Bestellungen ohne Name und Adresse gespeichert, meist zehn Jahre. Rechnungen behalten den Namen darauf.",
   leave_stars: "Ihre Sterne zählen weiter für die Restaurants, ohne Ihren Namen.",
-  leave_debts: "Gegen Missbrauch übernimmt ein neues Konto mit Ihrem Kontakt ein Jahr lang Schulden und benutzte Gutscheincodes.",
-  leave_copies: "Verschlüsselte Kopien auf Servern und in Sicherungen verfallen später, meist binnen fünf Wochen.",
-  leave_courier: "Ihren Kurierlohn erhalten Sie weiterhin. Ihr Bankkonto bleibt bis dahin gespeichert, Name und Steuerdaten zehn Jahre.",
+  leave_debts:
+    "Gegen Missbrauch übernimmt ein neues Konto mit Ihrem Kontakt ein Jahr lang Schulden und benutzte Gutscheincodes.",
+  leave_copies:
+    "Verschlüsselte Kopien auf Servern und in Sicherungen verfallen später, meist binnen fünf Wochen.",
+  leave_courier:
+    "Ihren Kurierlohn erhalten Sie weiterhin. Ihr Bankkonto bleibt bis dahin gespeichert, Name und Steuerdaten zehn Jahre.",
   leave_now: "Endgültig löschen",
   password_wrong: "Dieses Passwort ist falsch. Versuchen Sie es noch einmal.",
   code_sent: "Sechsstelliger Code, gesendet an {contact}",

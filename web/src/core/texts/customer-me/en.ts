@@ -64,13 +64,19 @@ export const en = {
   my_data: "My data",
   leave: "Delete my account",
   leave_hint: "Deletes your account and personal data for good.",
-  leave_what: "Your name, contacts, addresses, cards, messages, reviews and complaints will be deleted. This cannot be undone.",
-  leave_loses: "You give up unused vouchers, undecided complaints, and refunds of cash orders that you have not received yet.",
-  leave_books: "For tax law, orders stay without your name and address, usually for ten years. Invoices keep the name on them.",
+  leave_what:
+    "Your name, contacts, addresses, cards, messages, reviews and complaints will be deleted. This cannot be undone.",
+  leave_loses:
+    "You give up unused vouchers, undecided complaints, and refunds of cash orders that you have not received yet.",
+  leave_books:
+    "For tax law, orders stay without your name and address, usually for ten years. Invoices keep the name on them.",
   leave_stars: "Your stars still count for restaurants, without your name.",
-  leave_debts: "Against abuse, a new account with your contact takes over debts and used coupons for a year.",
-  leave_copies: "Encrypted copies on servers and in backups expire later, usually within five weeks.",
-  leave_courier: "You still get your pay as a courier. Your bank account stays until then, and your name and tax details for ten years.",
+  leave_debts:
+    "Against abuse, a new account with your contact takes over debts and used coupons for a year.",
+  leave_copies:
+    "Encrypted copies on servers and in backups expire later, usually within five weeks.",
+  leave_courier:
+    "You still get your pay as a courier. Your bank account stays until then, and your name and tax details for ten years.",
   leave_now: "Delete permanently",
   password_wrong: "This password is wrong. Try again.",
   code_sent: "Six-digit code sent to {contact}",

@@ -58,13 +58,19 @@ export const es: Translation<typeof en> = {
   my_data: "Mis datos",
   leave: "Eliminar mi cuenta",
   leave_hint: "Elimina su cuenta y sus datos personales de forma definitiva.",
-  leave_what: "Se eliminarán su nombre, contactos, direcciones, tarjetas, mensajes, reseñas y reclamaciones. No se puede deshacer.",
-  leave_loses: "Renuncia a los vales sin usar, a las reclamaciones sin resolver y a los reembolsos de pedidos en efectivo que aún no haya recibido.",
-  leave_books: "Por obligación fiscal, los pedidos se conservan sin su nombre ni dirección, normalmente diez años. Las facturas conservan su nombre.",
+  leave_what:
+    "Se eliminarán su nombre, contactos, direcciones, tarjetas, mensajes, reseñas y reclamaciones. No se puede deshacer.",
+  leave_loses:
+    "Renuncia a los vales sin usar, a las reclamaciones sin resolver y a los reembolsos de pedidos en efectivo que aún no haya recibido.",
+  leave_books:
+    "Por obligación fiscal, los pedidos se conservan sin su nombre ni dirección, normalmente diez años. Las facturas conservan su nombre.",
   leave_stars: "Sus estrellas siguen contando para los restaurantes, sin su nombre.",
-  leave_debts: "Para evitar abusos, una cuenta nueva con su contacto hereda durante un año las deudas y los cupones usados.",
-  leave_copies: "Las copias cifradas en servidores y copias de seguridad caducan después, normalmente en cinco semanas.",
-  leave_courier: "Cobrará lo que se le deba como repartidor. Su cuenta bancaria se conserva hasta entonces, y su nombre y datos fiscales diez años.",
+  leave_debts:
+    "Para evitar abusos, una cuenta nueva con su contacto hereda durante un año las deudas y los cupones usados.",
+  leave_copies:
+    "Las copias cifradas en servidores y copias de seguridad caducan después, normalmente en cinco semanas.",
+  leave_courier:
+    "Cobrará lo que se le deba como repartidor. Su cuenta bancaria se conserva hasta entonces, y su nombre y datos fiscales diez años.",
   leave_now: "Eliminar definitivamente",
   password_wrong: "Esta contraseña no es correcta. Inténtelo de nuevo.",
   code_sent: "Código de seis cifras enviado a {contact}",

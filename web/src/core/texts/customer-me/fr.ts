@@ -59,13 +59,19 @@ export const fr: Translation<typeof en> = {
   my_data: "Mes données",
   leave: "Supprimer mon compte",
   leave_hint: "Supprime définitivement votre compte et vos données personnelles.",
-  leave_what: "Vos nom, contacts, adresses, cartes, messages, avis et réclamations seront supprimés. Cette action est irréversible.",
-  leave_loses: "Vous renoncez aux bons non utilisés, aux réclamations en cours et aux remboursements de commandes en espèces pas encore reçus.",
-  leave_books: "Pour le fisc, les commandes sont conservées sans votre nom ni votre adresse, en général dix ans. Les factures gardent leur nom.",
+  leave_what:
+    "Vos nom, contacts, adresses, cartes, messages, avis et réclamations seront supprimés. Cette action est irréversible.",
+  leave_loses:
+    "Vous renoncez aux bons non utilisés, aux réclamations en cours et aux remboursements de commandes en espèces pas encore reçus.",
+  leave_books:
+    "Pour le fisc, les commandes sont conservées sans votre nom ni votre adresse, en général dix ans. Les factures gardent leur nom.",
   leave_stars: "Vos étoiles comptent toujours pour les restaurants, sans votre nom.",
-  leave_debts: "Contre les abus, un nouveau compte avec votre contact reprend pendant un an les dettes et les coupons utilisés.",
-  leave_copies: "Les copies chiffrées des serveurs et sauvegardes expirent ensuite, en général sous cinq semaines.",
-  leave_courier: "Vos gains de coursier vous seront versés. Votre compte bancaire est conservé jusque-là, vos nom et données fiscales dix ans.",
+  leave_debts:
+    "Contre les abus, un nouveau compte avec votre contact reprend pendant un an les dettes et les coupons utilisés.",
+  leave_copies:
+    "Les copies chiffrées des serveurs et sauvegardes expirent ensuite, en général sous cinq semaines.",
+  leave_courier:
+    "Vos gains de coursier vous seront versés. Votre compte bancaire est conservé jusque-là, vos nom et données fiscales dix ans.",
   leave_now: "Supprimer définitivement",
   password_wrong: "Ce mot de passe est incorrect. Réessayez.",
   code_sent: "Code à six chiffres envoyé à {contact}",

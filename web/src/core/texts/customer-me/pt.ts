@@ -57,13 +57,19 @@ export const pt: Translation<typeof en> = {
   my_data: "Os meus dados",
   leave: "Eliminar a minha conta",
   leave_hint: "Elimina definitivamente a sua conta e os seus dados pessoais.",
-  leave_what: "O seu nome, contactos, moradas, cartões, mensagens, comentários e reclamações serão eliminados. Esta ação não pode ser anulada.",
-  leave_loses: "Renuncia aos vales por usar, às reclamações por decidir e aos reembolsos de encomendas em dinheiro que ainda não recebeu.",
-  leave_books: "Por obrigação fiscal, as encomendas ficam sem o seu nome e morada, normalmente dez anos. As faturas mantêm o nome.",
+  leave_what:
+    "O seu nome, contactos, moradas, cartões, mensagens, comentários e reclamações serão eliminados. Esta ação não pode ser anulada.",
+  leave_loses:
+    "Renuncia aos vales por usar, às reclamações por decidir e aos reembolsos de encomendas em dinheiro que ainda não recebeu.",
+  leave_books:
+    "Por obrigação fiscal, as encomendas ficam sem o seu nome e morada, normalmente dez anos. As faturas mantêm o nome.",
   leave_stars: "As suas estrelas continuam a contar para os restaurantes, sem o seu nome.",
-  leave_debts: "Contra abusos, uma conta nova com o seu contacto herda durante um ano as dívidas e os cupões usados.",
-  leave_copies: "As cópias cifradas nos servidores e cópias de segurança expiram depois, normalmente em cinco semanas.",
-  leave_courier: "Continua a receber o que ganhou como estafeta. A conta bancária fica até lá, e o nome e os dados fiscais dez anos.",
+  leave_debts:
+    "Contra abusos, uma conta nova com o seu contacto herda durante um ano as dívidas e os cupões usados.",
+  leave_copies:
+    "As cópias cifradas nos servidores e cópias de segurança expiram depois, normalmente em cinco semanas.",
+  leave_courier:
+    "Continua a receber o que ganhou como estafeta. A conta bancária fica até lá, e o nome e os dados fiscais dez anos.",
   leave_now: "Eliminar definitivamente",
   password_wrong: "Esta palavra-passe está errada. Tente de novo.",
   code_sent: "Código de seis algarismos enviado para {contact}",

@@ -25,8 +25,10 @@ export const de: Translation<typeof en> = {
   reset_factor: "Zweiten Faktor zurücksetzen",
   reset_factor_what:
     "Danach öffnet ein Passwort oder Code allein dieses Konto. Prüfen Sie zuerst, wer fragt, etwa durch einen Rückruf.",
-  set_aside: "Niemand kann sich bei diesem Konto anmelden. Sein Kontakt hat einen Code erhalten, der ohne das Passwort benutzt wurde.",
+  set_aside:
+    "Niemand kann sich bei diesem Konto anmelden. Sein Kontakt hat einen Code erhalten, der ohne das Passwort benutzt wurde.",
   return_account: "Konto zurückgeben",
-  return_account_what: "Wer diesen Kontakt hat, erhält das Konto mit seinen Bestellungen und meldet sich mit Code an. Prüfen Sie zuerst, wer fragt, etwa anhand der Adresse und der letzten Bestellung.",
+  return_account_what:
+    "Wer diesen Kontakt hat, erhält das Konto mit seinen Bestellungen und meldet sich mit Code an. Prüfen Sie zuerst, wer fragt, etwa anhand der Adresse und der letzten Bestellung.",
   return_contact: "Telefonnummer oder E-Mail der Person",
 };

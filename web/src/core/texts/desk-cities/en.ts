@@ -21,8 +21,10 @@ export const en = {
   reset_factor: "Reset second factor",
   reset_factor_what:
     "A password or code alone then opens this account. First make sure who is asking, for example by calling back.",
-  set_aside: "Nobody can log in to this account. Its contact received a code, which was used without the password.",
+  set_aside:
+    "Nobody can log in to this account. Its contact received a code, which was used without the password.",
   return_account: "Return the account",
-  return_account_what: "Whoever has this contact then gets the account with its orders, and logs in by code. First make sure who is asking, for example by the address and the last order.",
+  return_account_what:
+    "Whoever has this contact then gets the account with its orders, and logs in by code. First make sure who is asking, for example by the address and the last order.",
   return_contact: "Their phone number or e-mail",
 } as const;

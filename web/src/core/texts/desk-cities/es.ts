@@ -24,8 +24,10 @@ export const es: Translation<typeof en> = {
   reset_factor: "Restablecer segundo factor",
   reset_factor_what:
     "Después bastará una contraseña o un código para entrar. Comprueba antes quién lo pide, por ejemplo con una llamada.",
-  set_aside: "Nadie puede entrar en esta cuenta. Su contacto recibió un código, que se usó sin la contraseña.",
+  set_aside:
+    "Nadie puede entrar en esta cuenta. Su contacto recibió un código, que se usó sin la contraseña.",
   return_account: "Devolver la cuenta",
-  return_account_what: "Quien tenga este contacto recibe la cuenta con sus pedidos y entra con un código. Comprueba antes quién lo pide, por ejemplo con la dirección y el último pedido.",
+  return_account_what:
+    "Quien tenga este contacto recibe la cuenta con sus pedidos y entra con un código. Comprueba antes quién lo pide, por ejemplo con la dirección y el último pedido.",
   return_contact: "Su teléfono o correo",
 };

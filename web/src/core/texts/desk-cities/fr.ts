@@ -25,8 +25,10 @@ export const fr: Translation<typeof en> = {
   reset_factor: "Réinitialiser le second facteur",
   reset_factor_what:
     "Un mot de passe ou un code suffira ensuite. Vérifiez d’abord qui le demande, par exemple en rappelant.",
-  set_aside: "Personne ne peut se connecter à ce compte. Son contact a reçu un code, utilisé sans le mot de passe.",
+  set_aside:
+    "Personne ne peut se connecter à ce compte. Son contact a reçu un code, utilisé sans le mot de passe.",
   return_account: "Rendre le compte",
-  return_account_what: "Le titulaire de ce contact reçoit le compte avec ses commandes et se connecte par code. Vérifiez d’abord qui le demande, par exemple avec l’adresse et la dernière commande.",
+  return_account_what:
+    "Le titulaire de ce contact reçoit le compte avec ses commandes et se connecte par code. Vérifiez d’abord qui le demande, par exemple avec l’adresse et la dernière commande.",
   return_contact: "Son téléphone ou e-mail",
 };

@@ -24,8 +24,10 @@ export const pt: Translation<typeof en> = {
   reset_factor: "Repor segundo fator",
   reset_factor_what:
     "Depois basta uma palavra-passe ou um código para entrar. Confirme primeiro quem o pede, por exemplo com uma chamada.",
-  set_aside: "Ninguém pode entrar nesta conta. O seu contacto recebeu um código, que foi usado sem a palavra-passe.",
+  set_aside:
+    "Ninguém pode entrar nesta conta. O seu contacto recebeu um código, que foi usado sem a palavra-passe.",
   return_account: "Devolver a conta",
-  return_account_what: "Quem tiver este contacto recebe a conta com as encomendas e entra com um código. Confirme primeiro quem o pede, por exemplo pela morada e pela última encomenda.",
+  return_account_what:
+    "Quem tiver este contacto recebe a conta com as encomendas e entra com um código. Confirme primeiro quem o pede, por exemplo pela morada e pela última encomenda.",
   return_contact: "Telefone ou e-mail da pessoa",
 };

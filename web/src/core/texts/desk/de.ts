@@ -263,7 +263,8 @@ export const de: Translation<typeof en> = {
   letter: "Der Antrag dazu, zum Beispiel „Brief vom 1. März“.",
   erase: "Löschen",
   erase_title: "{name} löschen",
-  erase_what: "Name, Kontakte, Adressen, Nachrichten und Reklamationen werden endgültig gelöscht, Gutscheine verfallen. Beträge, Daten, Sterne und Rechnungen bleiben. Kuriere werden weiter bezahlt; Name und Steuerdaten bleiben zehn Jahre. Das lässt sich nicht rückgängig machen.",
+  erase_what:
+    "Name, Kontakte, Adressen, Nachrichten und Reklamationen werden endgültig gelöscht, Gutscheine verfallen. Beträge, Daten, Sterne und Rechnungen bleiben. Kuriere werden weiter bezahlt; Name und Steuerdaten bleiben zehn Jahre. Das lässt sich nicht rückgängig machen.",
   erase_act: "Endgültig löschen",
   erased: "Gelöscht. Der Nachweis ist Eintrag {index} im Protokoll.",
   type_again: "Tippen Sie {end} zur Bestätigung",

@@ -267,7 +267,8 @@ export const en = {
   letter: "The request behind this, for example “letter of 1 March”.",
   erase: "Delete",
   erase_title: "Delete {name}",
-  erase_what: "Name, contacts, addresses, messages and claims are permanently deleted, and vouchers lapse. Amounts, dates, stars and invoices stay. A courier is still paid, and their name and tax details stay for ten years. This cannot be undone.",
+  erase_what:
+    "Name, contacts, addresses, messages and claims are permanently deleted, and vouchers lapse. Amounts, dates, stars and invoices stay. A courier is still paid, and their name and tax details stay for ten years. This cannot be undone.",
   erase_act: "Delete permanently",
   erased: "Deleted. The proof is entry {index} of the audit log.",
   type_again: "Type {end} to confirm",

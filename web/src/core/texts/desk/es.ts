@@ -257,7 +257,8 @@ export const es: Translation<typeof en> = {
   letter: "La solicitud correspondiente, por ejemplo «carta del 1 de marzo».",
   erase: "Eliminar",
   erase_title: "Eliminar a {name}",
-  erase_what: "Nombre, contactos, direcciones, mensajes y reclamaciones se eliminan definitivamente, y los vales caducan. Importes, fechas, estrellas y facturas se conservan. Un repartidor cobra igualmente, y su nombre y datos fiscales se conservan diez años. No se puede deshacer.",
+  erase_what:
+    "Nombre, contactos, direcciones, mensajes y reclamaciones se eliminan definitivamente, y los vales caducan. Importes, fechas, estrellas y facturas se conservan. Un repartidor cobra igualmente, y su nombre y datos fiscales se conservan diez años. No se puede deshacer.",
   erase_act: "Eliminar definitivamente",
   erased: "Eliminado. La prueba es la entrada {index} del registro.",
   type_again: "Escriba {end} para confirmar",

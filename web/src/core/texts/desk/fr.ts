@@ -262,7 +262,8 @@ export const fr: Translation<typeof en> = {
   letter: "La demande correspondante, par exemple « lettre du 1er mars ».",
   erase: "Supprimer",
   erase_title: "Supprimer {name}",
-  erase_what: "Nom, contacts, adresses, messages et réclamations sont supprimés définitivement, et les bons expirent. Montants, dates, étoiles et factures restent. Un coursier est encore payé, et ses nom et données fiscales restent dix ans. Cette action est irréversible.",
+  erase_what:
+    "Nom, contacts, adresses, messages et réclamations sont supprimés définitivement, et les bons expirent. Montants, dates, étoiles et factures restent. Un coursier est encore payé, et ses nom et données fiscales restent dix ans. Cette action est irréversible.",
   erase_act: "Supprimer définitivement",
   erased: "Supprimé. La preuve est l’entrée {index} du registre.",
   type_again: "Tapez {end} pour confirmer",

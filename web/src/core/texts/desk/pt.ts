@@ -260,7 +260,8 @@ export const pt: Translation<typeof en> = {
   letter: "O pedido correspondente, por exemplo “carta de 1 de março”.",
   erase: "Eliminar",
   erase_title: "Eliminar {name}",
-  erase_what: "Nome, contactos, moradas, mensagens e reclamações são eliminados definitivamente, e os vales caducam. Valores, datas, estrelas e faturas ficam. Um estafeta continua a ser pago, e o nome e os dados fiscais ficam dez anos. Esta ação não pode ser anulada.",
+  erase_what:
+    "Nome, contactos, moradas, mensagens e reclamações são eliminados definitivamente, e os vales caducam. Valores, datas, estrelas e faturas ficam. Um estafeta continua a ser pago, e o nome e os dados fiscais ficam dez anos. Esta ação não pode ser anulada.",
   erase_act: "Eliminar definitivamente",
   erased: "Eliminado. A prova é a entrada {index} do registo.",
   type_again: "Escreva {end} para confirmar",

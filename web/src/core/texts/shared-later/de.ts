@@ -51,7 +51,8 @@ export const de: Translation<typeof en> = {
   password_saved: "Ihr Passwort ist gespeichert",
   clears_account:
     "Wenn Sie noch nie einen Code benutzt haben, entfernt das Adressen, Karten, Bankkonten, API-Schlüssel und hinzugefügtes Personal.",
-  opens_new_account: "Wenn Sie noch nie einen Code benutzt haben, öffnet das ein neues, leeres Konto. Der Support kann Ihnen das alte zurückgeben.",
+  opens_new_account:
+    "Wenn Sie noch nie einen Code benutzt haben, öffnet das ein neues, leeres Konto. Der Support kann Ihnen das alte zurückgeben.",
   discard: "Ihre Eingaben verwerfen?",
   more_actions: "Weitere Aktionen",
 };

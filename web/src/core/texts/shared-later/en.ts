@@ -49,7 +49,8 @@ export const en = {
   password_saved: "Your password is saved",
   clears_account:
     "If you never used a code before, this removes saved addresses, cards, bank accounts, API keys and added staff.",
-  opens_new_account: "If you never used a code before, this opens a new, empty account. Support can return the old one to you.",
+  opens_new_account:
+    "If you never used a code before, this opens a new, empty account. Support can return the old one to you.",
   discard: "Discard what you have entered?",
   more_actions: "More actions",
 } as const;

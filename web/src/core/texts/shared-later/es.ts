@@ -50,7 +50,8 @@ export const es: Translation<typeof en> = {
   password_saved: "Contraseña guardada",
   clears_account:
     "Si nunca ha usado un código, se eliminan direcciones, tarjetas, cuentas bancarias, claves de API y personal añadido.",
-  opens_new_account: "Si nunca ha usado un código, se abre una cuenta nueva y vacía. El soporte puede devolverle la anterior.",
+  opens_new_account:
+    "Si nunca ha usado un código, se abre una cuenta nueva y vacía. El soporte puede devolverle la anterior.",
   discard: "¿Descartar lo que ha escrito?",
   more_actions: "Más acciones",
 };

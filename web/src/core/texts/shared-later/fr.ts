@@ -51,7 +51,8 @@ export const fr: Translation<typeof en> = {
   password_saved: "Mot de passe enregistré",
   clears_account:
     "Si vous n’avez jamais utilisé de code, cela supprime adresses, cartes, comptes bancaires, clés d’API et personnel ajouté.",
-  opens_new_account: "Si vous n’avez jamais utilisé de code, cela ouvre un nouveau compte vide. L’assistance peut vous rendre l’ancien.",
+  opens_new_account:
+    "Si vous n’avez jamais utilisé de code, cela ouvre un nouveau compte vide. L’assistance peut vous rendre l’ancien.",
   discard: "Abandonner votre saisie ?",
   more_actions: "Autres actions",
 };

@@ -49,7 +49,8 @@ export const pt: Translation<typeof en> = {
   password_saved: "Palavra-passe guardada",
   clears_account:
     "Se nunca usou um código, são removidos moradas, cartões, contas bancárias, chaves de API e pessoal adicionado.",
-  opens_new_account: "Se nunca usou um código, é aberta uma conta nova e vazia. O apoio pode devolver-lhe a anterior.",
+  opens_new_account:
+    "Se nunca usou um código, é aberta uma conta nova e vazia. O apoio pode devolver-lhe a anterior.",
   discard: "Descartar o que escreveu?",
   more_actions: "Mais ações",
 };
