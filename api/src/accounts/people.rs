@@ -107,7 +107,8 @@ pub struct PersonFound {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = 2)]
     pub home_city: Option<u16>,
-    /// True if nobody can log in, because the owner of the contact has got a new account.
+    /// True if the owner of the contact has got a new account, and nobody has logged in to this one
+    /// since. Support can then return it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_set_aside: bool,
 }

@@ -104,6 +104,8 @@ pub enum Due {
     RotaGoesOn(CourierId),
     /// Deletes the bank account of an erased courier who is paid, or their name and tax details.
     FormerCourierDue(CourierId),
+    /// Erases an account that was set aside, unless support has returned it.
+    SetAsideEnds(AccountId),
 }
 
 impl Due {
@@ -147,7 +149,7 @@ impl Due {
             Self::MessagesEnd { .. } | Self::InvoiceDue { .. } | Self::RotaGoesOn { .. } => {
                 Level::FIVE
             }
-            Self::FormerCourierDue { .. } => Level::SIX,
+            Self::FormerCourierDue { .. } | Self::SetAsideEnds { .. } => Level::SIX,
         }
     }
 
@@ -185,7 +187,9 @@ impl Due {
             Self::ShiftEnds(courier_id)
             | Self::RotaGoesOn(courier_id)
             | Self::FormerCourierDue(courier_id) => courier_id.to_string(),
-            Self::RoleEnds(account_id) | Self::GuestEnds(account_id) => account_id.to_string(),
+            Self::RoleEnds(account_id)
+            | Self::GuestEnds(account_id)
+            | Self::SetAsideEnds(account_id) => account_id.to_string(),
             Self::ErasureGoesOn(account_id, _) => account_id.to_string(),
             Self::TraceEnds(TraceKey::Account(account_id)) => account_id.to_string(),
             Self::TraceEnds(TraceKey::Device(mark)) => mark.to_string(),

@@ -4,6 +4,7 @@ use crate::account::attempts::forget_attempts;
 use crate::account::erase_orders::continue_erasure;
 use crate::account::erased_contact::forget_contact;
 use crate::account::session::end_session;
+use crate::account::visit::link::erase_set_aside;
 use crate::authority::require_system;
 use crate::claim::answer::decide_unanswered_claim;
 use crate::courier::shift::end_announced_shift;
@@ -95,6 +96,7 @@ pub(crate) fn fire_deadline(
         Due::MessagesEnd(id) => crate::correction::end_messages(city, stamp, deadline, id),
         Due::InvoiceDue(id) => crate::paper::invoice::remind(city, stamp, deadline, id),
         Due::FormerCourierDue(id) => check_former_courier(city, stamp, deadline, id),
+        Due::SetAsideEnds(id) => erase_set_aside(city, stamp, deadline, id),
         Due::RotaGoesOn(id) => crate::working::renew_rota(city, stamp, deadline, id),
         Due::OwnDeliveryDue(id) => own_delivery_due(city, stamp, deadline, id),
         Due::TraceEnds(key) => forget_trace(city, stamp, deadline, key),

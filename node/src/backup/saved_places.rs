@@ -57,7 +57,8 @@ pub(super) fn saved_places(config: &Config) -> anyhow::Result<EnteredServices> {
     let keys = keys(&secrets::of_city(config)?.0);
     let read = || {
         let plain = open_block(&keys, (NAME, NAME), &fs::read(&file)?).ok();
-        let plain = plain.context("it is damaged, or belongs to another city")?;
+        let plain = plain
+            .context("secrets.city_key is not the key of this city, or the file is damaged")?;
         let (backup, cold) = serde_json::from_slice(&plain)?;
         let entered = EnteredServices { backup, cold, ..Default::default() };
         config.with_entered(&entered)?;

@@ -76,9 +76,23 @@ impl TestCity {
     /// Confirms a person's contact with a code and a password, and returns their new login. With
     /// another password than [`PASSWORD`], that is a takeover.
     pub(crate) async fn confirmed(&self, who: &TestPerson, password: &str) -> TestPerson {
+        self.confirmed_through(&self.at(1), who, password).await
+    }
+
+    /// Does the same on a device where the person is logged in, so that they keep the account.
+    pub(crate) async fn confirmed_on_device(&self, who: &TestPerson, password: &str) -> TestPerson {
+        self.confirmed_through(&self.by(1, who), who, password).await
+    }
+
+    async fn confirmed_through(
+        &self,
+        api: &crate::http::Api,
+        who: &TestPerson,
+        password: &str,
+    ) -> TestPerson {
         let code = login_code(self, &self.founder().await, &who.login).await;
         let said = json!({"login": who.login, "code": code, "password": password});
-        person(&self.at(1).post("/v1/login/otp/verify", said).await.ok(200)["session"], &who.login)
+        person(&api.post("/v1/login/otp/verify", said).await.ok(200)["session"], &who.login)
     }
 
     /// Transfers leadership to a node. Asks again if the node was too slow and another one won.

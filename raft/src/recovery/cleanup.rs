@@ -115,7 +115,9 @@ impl CityHandle {
     async fn run_cleanup(&self, due: &DueCleanup) -> io::Result<()> {
         let node = &self.node;
         let makes_snapshot = || due.purge_upto.is_some() || node.shelf.current().is_some();
-        if makes_snapshot() && node.keeps_log() && !due.is_overdue {
+        let is_needed = (makes_snapshot() && node.keeps_log())
+            || due.purge_upto.is_some_and(|upto| node.keeps_log_upto(upto));
+        if is_needed && !due.is_overdue {
             return Err(io::Error::other("the backup has not fetched the log yet"));
         }
         if due.encrypts {

@@ -1,5 +1,5 @@
 //! Keeps what an erased courier's pay and the law need, encrypted with the city's key: the bank
-//! account until they are paid, and the name and tax details for ten years.
+//! account until they are paid and reported, and the name and tax details for ten years.
 
 use super::PayeeTerms;
 use crate::deadline::{Deadline, Due};
@@ -57,7 +57,7 @@ pub(crate) fn check_former_courier(
     let mut changes = Changes::new(stamp);
     changes.write(Write::DropDeadline(deadline));
     let balance = balance_of(city, owner)?;
-    // A recent payout may still fail, and its amount is then owed again.
+    // The year of a recent payout is not reported yet.
     if balance.amount > Money::ZERO || balance.revision > terms.revision {
         former.checked_at = stamp.at.plus_ms(FORMER_COURIER_BANK_MS);
     } else if stamp.at < former.kept_until {

@@ -129,6 +129,9 @@ pub struct Account {
     /// True if the contact was confirmed by somebody who did not give the password.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub taken_over: bool,
+    /// True from a return by support until the next login. Meanwhile the contact can be corrected.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_returned: bool,
     /// `None` if the person has never been asked for a second factor here.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub second_factor: Option<Box<SecondFactor>>,

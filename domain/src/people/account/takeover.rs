@@ -35,6 +35,11 @@ impl Account {
         self.is_resident() && self.login == unlisted_login(self.id)
     }
 
+    /// Returns whether support may give this account a contact.
+    pub fn can_be_returned(&self) -> bool {
+        self.is_set_aside() || self.is_returned
+    }
+
     /// Returns whether something that the account made at this time may be a stranger's. A takeover
     /// ends only the keys and webhooks that it finds, and an operator can have some at any
     /// restaurant.

@@ -98,6 +98,7 @@ fn erasure_cleans_older_orders_in_batches() {
     for line in [
         "12:00:00  open    r1",
         "12:00:00  place   o1 at r1 by alice: 2 ramen",
+        "12:00:01  pay     o1",
         "12:00:01  cancel  o1 by alice",
     ] {
         script.line(line);

@@ -134,7 +134,7 @@ pub(super) async fn find(
         name,
         created_at: Time(account.created_at),
         home_city: account.home_city().map(|city| city.0),
-        is_set_aside: account.is_set_aside(),
+        is_set_aside: account.can_be_returned(),
     });
     let accounts = accounts.collect();
     Ok((done, axum::Json(shape::PeopleFound { accounts, next_cursor, has_more })))

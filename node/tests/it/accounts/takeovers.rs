@@ -1,7 +1,8 @@
 //! Tests that the owner of a contact gets nothing of a person who has signed up with it.
 
 use super::code_login::login_code;
-use crate::city::TestCity;
+use crate::city::{TestCity, until};
+use crate::few_couriers::town::Town;
 use crate::orders::after_order::charged;
 use crate::people::{TestPerson, person};
 use api::codes::Code;
@@ -43,8 +44,10 @@ async fn owner_of_a_mistyped_contact_gets_an_empty_account_and_support_returns_t
     let by_stranger = city.by(1, &stranger).post(&give_back, to(&ana.login)).await;
     assert_eq!(by_stranger.code(), Code::Forbidden);
     assert_eq!(desk.post(&give_back, to(&kitchen.staff.login)).await.code(), Code::ContactTaken);
+    assert_eq!(desk.post(&give_back, to("mistyped-again@example.org")).await.status, 204);
     assert_eq!(desk.post(&give_back, to("+34611222333")).await.status, 204);
     let back = by_code(&city, "+34611222333", None).await;
+    assert_eq!(desk.post(&give_back, to("late@example.org")).await.code(), Code::FieldInvalid);
     assert_eq!(back.account_id, ana.account_id);
     assert_eq!(export(&city, &back).await["account"]["name"], "Ana");
     city.by(1, &back).get(&order).await.ok(200);
@@ -77,4 +80,26 @@ async fn first_code_keeps_the_account_only_with_a_session_of_that_account() {
     let other = city.somebody().await;
     assert_ne!(by_code(&city, &bea.login, Some(&other)).await.account_id, bea.account_id);
     city.end().await;
+}
+
+#[test]
+fn account_that_nobody_asks_for_is_erased_after_a_year_unless_it_has_a_role() {
+    Town::play(async |town| {
+        let courier = town.city.courier(&town.founder).await.person;
+        let people = [town.city.somebody().await, courier];
+        for who in &people {
+            by_code(&town.city, &who.login, None).await;
+        }
+        let exists = async |who: &TestPerson| {
+            let desk = town.city.by(1, &town.city.founder().await);
+            let found = desk.get(&format!("/v1/admin/accounts?q={}", who.account_id)).await;
+            found.ok(200)["accounts"] != json!([])
+        };
+        town.step(364 * 24 * 3_600).await;
+        assert!(exists(&people[0]).await);
+        town.step(2 * 24 * 3_600).await;
+        until("the customer is erased", async || (!exists(&people[0]).await).then_some(())).await;
+        town.run_tasks().await;
+        assert!(exists(&people[1]).await);
+    });
 }

@@ -135,7 +135,7 @@ async fn first_code_clears_the_bank_account_and_saved_data_of_a_courier_without_
         let refused = business.node.post("/v1/login/otp/verify", typo).await;
         assert_eq!(refused.code(), Code::CredentialsWrong);
 
-        let new = business.by(&city.confirmed(&courier, password).await);
+        let new = business.by(&city.confirmed_on_device(&courier, password).await);
         assert_eq!(own.get("/v1/me").await.status, 401);
         for (path, old) in [(account, "DE…"), ("/v1/me", "699111"), ("/v1/me/addresses", "Secreta")]
         {
@@ -169,7 +169,7 @@ async fn takeover_ends_appointed_owners_keys_and_webhooks_and_leaves_those_of_ot
     let webhook = json!({"url": url, "restaurant_id": id, "types": ["order.placed"]});
     let webhook = own.post("/v1/webhooks", webhook).await.ok(201);
 
-    let partner = city.confirmed(&partner, "a forgotten password").await;
+    let partner = city.confirmed_on_device(&partner, "a forgotten password").await;
     assert_eq!(business.get(&casa.path("payout-account")).await["way"], "connect");
     let change = json!({"old": PASSWORD, "new": "a better password"});
     let own = own.with(text(&own.put("/v1/me/password", change).await.ok(200)["access_token"]));

@@ -26,9 +26,14 @@ fn erased_courier_is_paid_and_keeps_the_name_in_reports_but_not_the_bank_account
         let year = &business.get("/v1/admin/payout-preview").await["through"];
         let report = format!("/v1/admin/seller-report?year={}", &year.as_str().unwrap()[..4]);
         let account = format!("/v1/admin/payout-accounts/{id}");
-        let has_bank = async || business.desk.get(&account).await.text().contains("C. Reyes");
-        town.step(31 * DAY_S).await;
-        assert!(has_bank().await, "the courier is not paid yet");
+        let later = async |business: &mut Business, days: i64| {
+            town.step(days * DAY_S).await;
+            business.desk = business.by(&town.city.founder().await);
+        };
+        let has_bank =
+            async |business: &Business| business.get(&account).await["bank"]["holder"].is_string();
+        later(&mut business, 400).await;
+        assert!(has_bank(&business).await, "the courier is not paid yet");
         let preview = business.get("/v1/admin/payout-preview").await;
         let line = rows(&preview["lines"]).iter().find(|it| it["payee"] == id).unwrap();
         assert_eq!(line["name"], "Carla Reyes", "{line}");
@@ -37,10 +42,11 @@ fn erased_courier_is_paid_and_keeps_the_name_in_reports_but_not_the_bank_account
         assert!(business.file(&run, &run, false).await.text().contains(IBANS[0]));
         business.desk.post(&format!("{run}/paid"), json!({})).await.ok(200);
 
-        town.step(31 * DAY_S).await;
-        assert!(has_bank().await, "the bank may still return the payout");
-        town.step(31 * DAY_S).await;
-        until("the bank account is deleted", async || (!has_bank().await).then_some(())).await;
+        later(&mut business, 400).await;
+        assert!(has_bank(&business).await, "the year of the payout may not be reported yet");
+        later(&mut business, 400).await;
+        let is_deleted = async || (!has_bank(&business).await).then_some(());
+        until("the bank account is deleted", is_deleted).await;
         assert!(business.desk.get(&report).await.text().contains("Carla Reyes"));
     });
 }

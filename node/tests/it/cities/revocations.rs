@@ -1,7 +1,7 @@
 //! Tests bans, logouts and changes of the profile over cities.
 
 use super::network::Network;
-use super::visits::links::by_code;
+use super::visits::links::{by_code, by_code_on};
 use super::visits::{exchange, me, operator, refresh, sign_up, text, token};
 use crate::accounts::vault::holding;
 use crate::city::{CitySetup, until};
@@ -171,7 +171,7 @@ async fn verification_travels_and_logins_by_a_local_code_follow_the_home() {
     let email = "zoe@example.org";
     let unverified = sign_up(&network.at(1), email, PASSWORD).await;
     let (before, _) = visit(&network, 2, &token(&unverified)).await;
-    let owner = token(&by_code(&network, 1, email).await);
+    let owner = token(&by_code_on(&network, 1, email, &unverified).await);
     until_refused(&before, Code::TokenExpired).await;
     network.kill_city(1).await;
     let local = network.at(2).with(&token(&by_code(&network, 2, email).await));

@@ -50,6 +50,7 @@ const MESSAGES_END: u8 = 65;
 const INVOICE_DUE: u8 = 66;
 const ROTA_GOES_ON: u8 = 67;
 const FORMER_COURIER_DUE: u8 = 68;
+const SET_ASIDE_ENDS: u8 = 69;
 
 /// Returns the key of a deadline in the queue.
 pub(crate) fn row(deadline: &Deadline) -> RowKey {
@@ -87,6 +88,7 @@ pub(crate) fn row(deadline: &Deadline) -> RowKey {
         Due::InvoiceDue(id) => row.byte(INVOICE_DUE).bytes(&id.0),
         Due::RotaGoesOn(id) => row.byte(ROTA_GOES_ON).bytes(&id.0),
         Due::FormerCourierDue(id) => row.byte(FORMER_COURIER_DUE).bytes(&id.0),
+        Due::SetAsideEnds(id) => row.byte(SET_ASIDE_ENDS).bytes(&id.0),
         Due::MessagesEnd(id) => row.byte(MESSAGES_END).bytes(&id.0),
         Due::OwnDeliveryDue(id) => row.byte(OWN_DELIVERY_DUE).bytes(&id.0),
         Due::RoleEnds(id) => row.byte(ROLE_ENDS).bytes(&id.0),
@@ -153,6 +155,7 @@ pub(crate) fn deadline_of(row: &[u8]) -> Option<Deadline> {
         INVOICE_DUE => Due::InvoiceDue(RestaurantId(parts.array()?)),
         ROTA_GOES_ON => Due::RotaGoesOn(CourierId(parts.array()?)),
         FORMER_COURIER_DUE => Due::FormerCourierDue(CourierId(parts.array()?)),
+        SET_ASIDE_ENDS => Due::SetAsideEnds(AccountId(parts.array()?)),
         MESSAGES_END => Due::MessagesEnd(OrderId(parts.array()?)),
         OWN_DELIVERY_DUE => Due::OwnDeliveryDue(OrderId(parts.array()?)),
         ROLE_ENDS => Due::RoleEnds(AccountId(parts.array()?)),

@@ -9,9 +9,9 @@ use crate::authority::{AffectedParty, require_operator, require_other_judge};
 use crate::entry::{Actor, Stamp};
 use crate::field;
 use crate::ids::AccountId;
-use crate::outcome::{Changes, Outcome, Stop};
+use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
-use crate::view::View;
+use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ use std::sync::Arc;
 /// Allowed for support staff, and for operators if the account has a role.
 ///
 /// The contact must be free, or be that of the account which took its place. That one is then set
-/// aside in turn.
+/// aside in turn. A mistyped contact can be corrected until somebody logs in.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReturnAccount {
     pub account_id: AccountId,
@@ -43,7 +43,7 @@ pub(super) fn return_account(
     if account.login == contact.login {
         return Ok(Outcome::unchanged(account.revision));
     }
-    if !account.is_set_aside() {
+    if !account.can_be_returned() {
         return Err(field::invalid("/account_id", "an account that was set aside").into());
     }
     require_fresh(city, stamp, actor)?;
@@ -60,11 +60,30 @@ pub(super) fn return_account(
             pass_tab(city, &mut changes, (holder_id, account_id), false, false)?;
         }
         set_aside(&mut changes, Arc::new(holder));
+    } else {
+        unbind_successor(city, &mut changes, account_id)?;
     }
+    account.is_returned = true;
     replace_first(stamp, &mut account, contact);
     // Otherwise its next code would set it aside again.
     account.verified_at = account.verified_at.or(Some(stamp.at));
     Ok(save(changes, account))
+}
+
+/// Frees the contact's owner of the debt and the used coupons of what has proven to be a stranger's
+/// account.
+fn unbind_successor(
+    city: &impl View,
+    changes: &mut Changes,
+    account_id: AccountId,
+) -> Result<(), Unreadable> {
+    let Some(tab) = city.tab(successor_of(account_id))? else { return Ok(()) };
+    let mut tab = Arc::unwrap_or_clone(tab);
+    tab.bound.retain(|id| *id != account_id);
+    tab.earlier.retain(|id| *id != account_id);
+    tab.revision = changes.stamp().index;
+    changes.write(Write::Tab(Arc::new(tab)));
+    Ok(())
 }
 
 /// Checks that nobody depends on an account that is about to be set aside, and that no ban or debt
@@ -80,4 +99,42 @@ fn require_idle(city: &impl View, stamp: &Stamp, account: &Account) -> Result<()
         return Err(Rejection::ContactTaken.into());
     }
     erasure_obstacle(city, account)?.map_or(Ok(()), |why| Err(why.into()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::account::Tab;
+    use crate::account::security::SecurityCommand;
+    use crate::account::visit::link::unlisted_login;
+    use crate::money::Money;
+    use crate::script::{Script, digest};
+    use crate::sealed::Sealed;
+
+    #[test]
+    fn return_to_another_contact_frees_the_successor_of_debt_and_coupons() {
+        let mut script = Script::new();
+        script.run("10:00 signup ana");
+        let account_id = script.account_id("ana");
+        let ana = script.city.accounts.get_mut(&account_id).unwrap();
+        Arc::make_mut(ana).login = unlisted_login(account_id);
+        let successor = successor_of(account_id);
+        let tab = Tab {
+            account_id: successor,
+            charged_orders: 1,
+            debt: Money::ZERO,
+            revision: 1,
+            earlier: vec![account_id],
+            vouchers: Vec::new(),
+            bound: vec![account_id],
+        };
+        script.city.tabs.insert(successor, Arc::new(tab));
+
+        let contact = OwnContact { login: digest("the right one"), contact: Sealed(vec![1; 40]) };
+        let command = ReturnAccount { account_id, contact, reason: "knew the order".to_owned() };
+        let actor = script.actor("op");
+        script.propose(script.city.at, actor, SecurityCommand::Return(command).into());
+        let tab = &script.city.tabs[&successor];
+        assert_eq!((&tab.earlier[..], &tab.bound[..]), (&[][..], &[][..]));
+    }
 }

@@ -1,6 +1,6 @@
 //! Opens a session for a person of another city, and finds, links or creates their account.
 
-use super::link::{drop_saved, follow_verification, set_aside, unlisted_login};
+use super::link::{displace, drop_saved, follow_verification, set_aside, unlisted_login};
 use super::revocation::{SeenAtHome, read_again};
 use super::{Home, HomeLogin, NO_REFRESH, Visitor};
 use crate::Rule;
@@ -82,7 +82,7 @@ pub enum Placement {
     Known(Arc<Account>),
     /// A local account with the same contact.
     Link(Arc<Account>),
-    /// A new account. Holds the account from another home that has the same contact, if any.
+    /// A new account. Holds the account that has the same contact, if any.
     Create(Option<Arc<Account>>),
     /// None until they prove that this account with the same contact is theirs.
     ProofNeeded(Arc<Account>),
@@ -112,6 +112,7 @@ impl AdmitVisitor {
         let is_owner = |it: &Account| {
             self.proof.is_some() || (self.verified && it.verified_at.is_some() && !it.has_role())
         };
+        let level = Level::of(city)?;
         Ok(match (earlier, holder) {
             (Some(earlier), _) if is_outdated(&earlier) => match self.proof {
                 Some(_) => Placement::Link(earlier),
@@ -122,11 +123,29 @@ impl AdmitVisitor {
             }
             (Some(earlier), _) => Placement::Known(earlier),
             (None, None) => Placement::Create(None),
+            (None, Some(holder)) if self.displaces(&holder, level) => {
+                Placement::Create(Some(holder))
+            }
             (None, Some(holder)) if !is_owner(&holder) => Placement::ProofNeeded(holder),
             (None, Some(holder)) if holder.id == self.home_id => Placement::Known(holder),
             (None, Some(holder)) if holder.home.is_none() => Placement::Link(holder),
             (None, Some(holder)) => Placement::Create(Some(holder)),
         })
+    }
+
+    /// Returns whether the person owns the contact of an account that may be a stranger's. A code
+    /// shows that, or the home of that account, which has given the contact to a new one.
+    fn displaces(&self, holder: &Account, level: Level) -> bool {
+        let is_owner = if holder.is_resident() {
+            self.has_code() && holder.id != self.home_id
+        } else {
+            self.verified && holder.home_city() == Some(self.home_id.city())
+        };
+        // A ban must not be lost in this way.
+        is_owner
+            && holder.ban.is_none()
+            && holder.may_be_of_stranger(level)
+            && level.has(Rule::ContactOwnersBeginAnew)
     }
 
     fn has_code(&self) -> bool {
@@ -191,6 +210,7 @@ pub(super) fn admit_visitor(
         account.admitted.remove(0);
     }
     account.admitted.push(session_id);
+    account.is_returned = false;
     account.revision = stamp.index;
     // Another node may have created the account in the meantime, with another key.
     let is_readable = command.account.as_ref().is_none_or(|new| new.key == account.key);
@@ -289,6 +309,10 @@ fn create(
     let stamp = changes.stamp();
     let login = match holder {
         None => command.contact,
+        Some(holder) if command.displaces(&holder, stamp.level) => {
+            displace(city, changes, holder, wish.account_id)?;
+            command.contact
+        }
         // A second home must not be a way around a ban.
         Some(holder) if holder.is_banned_at(stamp.at) && !holder.is_unproven_visitor() => {
             return Err(Rejection::Banned.into());

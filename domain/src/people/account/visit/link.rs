@@ -1,13 +1,17 @@
 //! Separates the owner of a contact from a stranger who has signed up with it.
 
+use crate::Rule;
+use crate::account::erase::{erase, is_erasable};
 use crate::account::erased_contact::pass_tab;
 use crate::account::sign_up::{check, new_account};
 use crate::account::takeover::clear_account;
-use crate::account::{Account, CodePurpose, SignUp, is_awaited};
+use crate::account::{Account, CodePurpose, NO_REQUEST, SignUp, is_awaited};
 use crate::authority::require_system;
+use crate::deadline::{Deadline, Due};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::ids::AccountId;
+use crate::limits::SET_ASIDE_MS;
 use crate::notice::Preferences;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
@@ -52,30 +56,40 @@ pub(super) fn release_contact(
     }
     check(&owner)?;
     let mut changes = Changes::new(stamp);
-    // Nor must the owner lose what the contact has brought along from an erased account.
-    match city.tab(holder.id)? {
-        // A code must not rid a resident of their own debt or used coupons either.
-        Some(tab) if holder.is_resident() => {
-            let is_barred = !tab.debt.is_zero() || !tab.bound.is_empty();
-            pass_tab(city, &mut changes, (holder.id, owner.account_id), false, is_barred)?;
-        }
-        Some(tab) if !tab.earlier.is_empty() => {
+    if holder.is_resident() {
+        displace(city, &mut changes, holder, owner.account_id)?;
+    } else {
+        // Nor must the owner lose what the contact has brought along from an erased account.
+        if city.tab(holder.id)?.is_some_and(|tab| !tab.earlier.is_empty()) {
             pass_tab(city, &mut changes, (holder.id, owner.account_id), true, false)?;
         }
-        Some(_) | None => {}
+        set_aside(&mut changes, holder);
     }
-    let mut holder = Arc::unwrap_or_clone(holder);
-    if holder.is_resident() {
-        clear_account(city, &mut changes, &mut holder)?;
-        drop_link(&mut changes, &mut holder);
-        holder.password.clear();
-        holder.request = crate::account::NO_REQUEST;
-    }
-    set_aside(&mut changes, Arc::new(holder));
     let account = Account { verified_at: Some(stamp.at), ..new_account(stamp, owner) };
     changes.event(Event::AccountSignedUp { account_id: account.id });
     changes.write(Write::Account(Arc::new(account)));
     Ok(changes.yes())
+}
+
+/// Clears an account and sets it aside for the new account of its contact's owner. That may be the
+/// same person, whom a code must not rid of their debt or used coupons.
+pub(super) fn displace(
+    city: &impl View,
+    changes: &mut Changes,
+    holder: Arc<Account>,
+    owner_id: AccountId,
+) -> Result<(), Unreadable> {
+    if let Some(tab) = city.tab(holder.id)? {
+        let is_barred = !tab.debt.is_zero() || !tab.bound.is_empty();
+        pass_tab(city, changes, (holder.id, owner_id), false, is_barred)?;
+    }
+    let mut holder = Arc::unwrap_or_clone(holder);
+    clear_account(city, changes, &mut holder)?;
+    drop_link(changes, &mut holder);
+    holder.password.clear();
+    holder.request = NO_REQUEST;
+    set_aside(changes, Arc::new(holder));
+    Ok(())
 }
 
 /// Id of the account that the owner of a contact gets when they take it from this one.
@@ -100,7 +114,36 @@ pub(crate) fn set_aside(changes: &mut Changes, account: Arc<Account>) {
     account.epoch += 1;
     account.revision = changes.stamp().index;
     changes.event(Event::SessionsClosed { account_id: account.id });
+    let stamp = changes.stamp();
+    if account.is_resident() && stamp.level.has(Rule::ContactOwnersBeginAnew) {
+        let due = Due::SetAsideEnds(account.id);
+        changes.write(Write::Deadline(Deadline { due_at: stamp.at.plus_ms(SET_ASIDE_MS), due }));
+    }
     changes.write(Write::Account(Arc::new(account)));
+}
+
+/// Erases an account that nobody has asked for, since its person cannot. One with a role or an open
+/// order is checked again later.
+pub(crate) fn erase_set_aside(
+    city: &impl View,
+    stamp: &Stamp,
+    deadline: Deadline,
+    id: AccountId,
+) -> Result<Outcome, Stop> {
+    let mut changes = Changes::new(stamp);
+    let mut outcome = match city.account(id)?.filter(|it| it.is_anybody() && it.is_set_aside()) {
+        Some(account) if !account.has_role() && is_erasable(city, &account)? => {
+            erase(city, stamp, account)?
+        }
+        Some(_) => {
+            let due_at = deadline.due_at.plus_ms(SET_ASIDE_MS);
+            changes.write(Write::Deadline(Deadline { due_at, ..deadline }));
+            changes.yes()
+        }
+        None => changes.yes(),
+    };
+    outcome.writes.push(Write::DropDeadline(deadline));
+    Ok(outcome)
 }
 
 /// Ends the link to an unverified home with all sessions, after a code has proven the contact here.

@@ -139,18 +139,14 @@ pub(crate) fn courier_name(
     id: CourierId,
 ) -> ApiResult<Option<String>> {
     let terms = view.payee(Holder::Courier(id))?;
-    let Some((terms, former)) = terms.as_ref().and_then(|it| Some((it, it.former.as_ref()?)))
-    else {
+    let Some(former) = terms.as_ref().and_then(|it| it.former.as_ref()) else {
         let account = view.courier(id)?.map(|it| view.account(it.account_id)).transpose()?;
         return Ok(account.flatten().and_then(|it| vault.open(it.id, &it.name)));
     };
     if let Some(name) = &former.name {
         return open(vault, COURIER, name).map(Some);
     }
-    if let Some(details) = tax_details(vault, view, Payee::Courier(id))? {
-        return Ok(Some(details.name));
-    }
-    terms.bank.as_ref().map(|bank| Ok(open_bank(vault, &bank.sealed)?.holder)).transpose()
+    Ok(tax_details(vault, view, Payee::Courier(id))?.map(|details| details.name))
 }
 
 pub(super) fn open_bank(vault: &Vault, sealed: &Sealed) -> ApiResult<BankDetails> {

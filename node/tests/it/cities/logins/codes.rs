@@ -81,12 +81,29 @@ async fn visitor_who_verifies_the_contact_in_an_app_keeps_the_account_and_its_or
 
     let mut said = json!({"login": ANA, "code": home.code(&abroad, ANA, None).await});
     assert_eq!(abroad.post(VERIFY, said.clone()).await.ok(200)["needs_password"], true);
-    said["password"] = json!(OTHER_PASSWORD);
+    said["password"] = json!(PASSWORD);
     let after = abroad.with(token(&abroad.post(VERIFY, said).await.ok(200)["session"]));
     after.get(&format!("/v1/order/{}", placed["order_id"].as_str().unwrap())).await.ok(200);
     let me = after.get("/v1/me").await.ok(200);
     assert_eq!((&me["verified"], &me["home_city"]), (&json!(true), &json!(2)));
-    // A stranger may have signed up.
+    assert_eq!(before.get("/v1/me").await.code(), Code::TokenExpired);
+    log_in(&abroad, ANA, PASSWORD).await.ok(200);
+    network.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn owner_of_a_contact_who_lacks_the_password_gets_nothing_of_a_visitor() {
+    let network = Network::start(2).await;
+    let (home, abroad) = (Outbox::of(&network, 2).await, network.at(1));
+    let (_, order) = network.kitchen(1).await;
+    let before = abroad.with(token(&sign_up(&network.at(2), ANA, PASSWORD).await.ok(201)));
+    let placed = before.post("/order", order).await.ok(201);
+
+    let code = home.code(&abroad, ANA, None).await;
+    let said = json!({"login": ANA, "code": code, "password": OTHER_PASSWORD});
+    let after = abroad.with(token(&abroad.post(VERIFY, said).await.ok(200)["session"]));
+    let path = format!("/v1/order/{}", placed["order_id"].as_str().unwrap());
+    assert_eq!(after.get(&path).await.code(), Code::OrderUnknown);
     assert_eq!(before.get("/v1/me").await.code(), Code::TokenExpired);
     assert_eq!(log_in(&abroad, ANA, PASSWORD).await.code(), Code::CredentialsWrong);
     log_in(&abroad, ANA, OTHER_PASSWORD).await.ok(200);

@@ -37,9 +37,23 @@ async fn code(network: &Network, city: usize, email: &str) -> String {
 }
 
 pub(crate) async fn by_code(network: &Network, city: usize, email: &str) -> Value {
+    enter_code(network, &network.at(city), city, email).await
+}
+
+/// Logs in by code on a device that has this login, so that an unconfirmed account stays.
+pub(crate) async fn by_code_on(
+    network: &Network,
+    city: usize,
+    email: &str,
+    login: &Value,
+) -> Value {
+    enter_code(network, &network.at(city).with(&token(login)), city, email).await
+}
+
+async fn enter_code(network: &Network, api: &Api, city: usize, email: &str) -> Value {
     let said =
         json!({"login": email, "purpose": "log_in", "code": code(network, city, email).await});
-    network.at(city).post("/v1/otp/verify", said).await.ok(200)
+    api.post("/v1/otp/verify", said).await.ok(200)
 }
 
 async fn by_password(network: &Network, city: usize, email: &str, password: &str) -> HttpResponse {
@@ -97,16 +111,16 @@ async fn unverified_account_opens_its_twin_only_with_that_password() {
 async fn verified_twins_are_linked_by_a_visit_unless_one_has_a_role() {
     let emails = ["ana@example.org", "bea@example.org", "eve@example.org"];
     let (network, [ana, bea, eve]) = twins(emails).await;
-    by_code(&network, 2, emails[0]).await;
+    by_code_on(&network, 2, emails[0], &ana[1]).await;
     assert_eq!(me(&network, 2, &token(&ana[0])).await.code(), Code::LinkNeeded);
-    let home = token(&by_code(&network, 1, emails[0]).await);
+    let home = token(&by_code_on(&network, 1, emails[0], &ana[0]).await);
     assert_eq!(me(&network, 2, &home).await.ok(200)["account_id"], ana[1]["account_id"]);
     let local = token(&by_code(&network, 2, emails[0]).await);
     assert_eq!(me(&network, 1, &local).await.ok(200)["account_id"], ana[0]["account_id"]);
 
-    let courier = network.at(2).with(&token(&by_code(&network, 2, emails[1]).await));
+    let courier = network.at(2).with(&token(&by_code_on(&network, 2, emails[1], &bea[1]).await));
     courier.post("/v1/delivery/signup", json!({"vehicle": "bicycle"})).await.ok(201);
-    let visiting = network.at(2).with(&token(&by_code(&network, 1, emails[1]).await));
+    let visiting = network.at(2).with(&token(&by_code_on(&network, 1, emails[1], &bea[0]).await));
     assert_eq!(visiting.get("/v1/me").await.code(), Code::LinkNeeded);
     let used_up = code(&network, 2, emails[1]).await;
     for _ in 0..domain::limits::CODE_TRIES {
@@ -119,7 +133,8 @@ async fn verified_twins_are_linked_by_a_visit_unless_one_has_a_role() {
     let stranger = network.at(2).with(&token(&eve[1]));
     save_address_and_card(&stranger).await;
     let owner = network.at(2).with(&token(&eve[0]));
-    owner.post(LINK, json!({"code": code(&network, 2, emails[2]).await})).await.ok(200);
+    let new = owner.post(LINK, json!({"code": code(&network, 2, emails[2]).await})).await.ok(200);
+    assert_ne!(new["account_id"], eve[1]["account_id"]);
     assert_eq!(saved(&owner).await, [false; 2]);
     assert_eq!(stranger.get("/v1/me").await.code(), Code::TokenExpired);
     assert_eq!(by_password(&network, 2, emails[2], PASSWORDS[1]).await.status, 401);
@@ -143,9 +158,9 @@ async fn owner_of_a_contact_locks_out_a_stranger_who_travelled_with_it() {
         assert_eq!(stranger.get("/v1/me").await.code(), Code::TokenExpired);
         assert_eq!(refresh(&network, &local).await.status, 401);
         assert_ne!(by_password(&network, 2, email, PASSWORD).await.status, 200);
+        let path = format!("/v1/order/{}", text(&placed, "order_id"));
+        assert_eq!(owner.get(&path).await.code(), Code::OrderUnknown);
         if proving_city == 2 {
-            let path = format!("/v1/order/{}", text(&placed, "order_id"));
-            assert_eq!(owner.get(&path).await.code(), Code::OrderUnknown);
             let again = token(&by_password(&network, 1, email, PASSWORD).await.ok(200));
             assert_eq!(me(&network, 2, &again).await.code(), Code::LinkNeeded);
         }
@@ -166,11 +181,11 @@ async fn visitor_needs_a_fresh_login_for_a_bank_account_and_loses_it_in_a_takeov
     let path = "/v1/delivery/me/payout-account";
     let bank = json!({"holder": "Eve", "iban": "DE89370400440532013000"});
     assert_eq!(old.put(path, bank.clone()).await.code(), Code::LoginNotFresh);
-    let fresh = token(&by_password(&network, 1, email, PASSWORDS[0]).await.ok(200));
-    network.at(2).with(&fresh).put(path, bank).await.ok(200);
+    let fresh = by_password(&network, 1, email, PASSWORDS[0]).await.ok(200);
+    network.at(2).with(&token(&fresh)).put(path, bank).await.ok(200);
     save_address_and_card(&old).await;
 
-    let owner = network.at(2).with(&token(&by_code(&network, 1, email).await));
+    let owner = network.at(2).with(&token(&by_code_on(&network, 1, email, &fresh).await));
     assert_eq!(owner.get(path).await.ok(200)["bank"], Value::Null);
     assert_eq!(saved(&owner).await, [false, false]);
     network.end().await;

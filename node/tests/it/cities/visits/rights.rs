@@ -2,12 +2,12 @@
 
 use super::*;
 use crate::city::FOUNDER_PASSWORD;
+use crate::marks::Marks;
 use domain::Level;
 use domain::ids::CityNumber;
 use node_people::tokens::Tokens;
 use node_people::vault::CityKeys;
 use node_process::clock;
-use std::path::Path;
 
 const ROLES: &str = "/v1/admin/roles";
 
@@ -88,14 +88,6 @@ async fn key_of_a_city_speaks_only_for_its_own_sessions() {
     network.end().await;
 }
 
-/// Whether any file below `path` contains the word.
-fn is_on_disk(path: &Path, word: &[u8]) -> bool {
-    match std::fs::read_dir(path) {
-        Ok(entries) => entries.flatten().any(|entry| is_on_disk(&entry.path(), word)),
-        Err(_) => std::fs::read(path).unwrap_or_default().windows(word.len()).any(|it| it == word),
-    }
-}
-
 #[tokio::test(flavor = "multi_thread")]
 async fn personal_data_reaches_only_a_visited_city_and_is_sealed_there() {
     let network = Network::start(2).await;
@@ -113,7 +105,12 @@ async fn personal_data_reaches_only_a_visited_city_and_is_sealed_there() {
 
     assert_eq!(me(&network, 2, &token(&zoe)).await.ok(200)["locale"], "pt");
     assert!(found().await);
-    assert!(is_on_disk(network.city(2).dir(), b"home_id"), "the admission is readable in the log");
-    assert!(!is_on_disk(network.city(2).dir(), b"uintanilha"));
+    let mut marks = Marks::default();
+    marks.add("admission", b"home_id");
+    marks.add("contact", b"uintanilha");
+    let (secret, _) = node_process::secrets::of_city(network.city(2).config(1)).unwrap();
+    let key = storage::Key::of_city(&secret);
+    let found = marks.found_in(network.city(2).dir(), Some(&key));
+    assert_eq!(Vec::from_iter(found.keys()), ["admission"], "the city's key opens no contact");
     network.end().await;
 }
