@@ -58,8 +58,8 @@ pub struct Restore {
     /// Data folder of the stopped node (`node.data_dir`). It is changed in place.
     #[arg(long, value_name = "DIR", conflicts_with_all = ["from", "to", "at", "index"])]
     from_node: Option<PathBuf>,
-    /// Key that decrypts the folder, as in `secrets.city_key`: a file, env:NAME or run:PROGRAM. Without
-    /// it, the one of --config, or of the city's folder that contains the data folder.
+    /// Key that decrypts the folder, as in `secrets.city_key`: a file, env:NAME or run:PROGRAM.
+    /// Without it, the one of --config, or of the city's folder that contains the data folder.
     #[arg(long, value_name = "FILE", requires = "from_node")]
     city_key: Option<KeySource>,
     /// Has no effect: every restored city is closed.

@@ -16,7 +16,7 @@ use crate::peers::network::{Network, Peers};
 use crate::peers::newcomers::PeerPort;
 use crate::peers::questions::QuestionQueue;
 use crate::peers::server::Server;
-use crate::peers::transport::{self, Links};
+use crate::peers::transport::{self, Links, until_its_end};
 use crate::peers::{leader_loss, round_trips};
 use crate::progress::Progress;
 use crate::read::PendingRead;
@@ -488,12 +488,6 @@ impl Node {
         }
         self.stopped.send_if_modified(|why| why.replace("shut down".into()).is_none());
         self.tasks.lock().drain(..).for_each(|task| task.abort());
-    }
-}
-
-async fn until_its_end(serving: impl Future<Output = Result<(), tonic::transport::Error>>) {
-    if let Err(error) = serving.await {
-        tracing::error!(%error, "the server for the other nodes has ended");
     }
 }
 

@@ -244,7 +244,8 @@ rules! {
     /// An erasure also removes claims, card tokens, replies and all reasons about the person, and
     /// keeps what a courier's pay and the law need.
     FullErasure since SIX;
-    /// The owner of an unconfirmed contact gets a new account, and none of the earlier person's data.
+    /// The owner of an unconfirmed contact gets a new account, and none of the earlier person's
+    /// data.
     ContactOwnersBeginAnew since SIX;
 }
 

@@ -445,14 +445,6 @@ pub const FORMER_COMPANIES_BY_STAFF: usize = 3;
 pub const APPOINTERS: usize = 8;
 /// Time after an erasure for which the contact keeps its debt and its used coupons.
 pub const ERASED_CONTACT_MS: i64 = 365 * DAY_MS;
-/// Time after which an account that was set aside is erased.
-pub const SET_ASIDE_MS: i64 = 365 * DAY_MS;
-/// Time without a change of an erased courier's settled balance after which their bank account
-/// goes. The report on sellers names it, and is due by the end of the next January.
-pub const FORMER_COURIER_BANK_MS: i64 = 397 * DAY_MS;
-/// Time after an erasure for which a courier's name and tax details stay. Tax offices can ask for
-/// the report on sellers, and for the payroll, for up to ten years.
-pub const FORMER_COURIER_MS: i64 = 3_653 * DAY_MS;
 /// Maximum number of erased accounts whose coupons count for a contact.
 pub const EARLIER_ACCOUNTS: usize = 32;
 

@@ -117,7 +117,7 @@ async fn invitation_gives_its_role_only_to_the_confirmed_contact() {
 
     // Invitations end with the role of their sender.
     invite(&owner, "other@example.org", "owner").await;
-    let removal = json!({"account_id": unconfirmed.account_id});
+    let removal = json!({"account_id": owner.get("/v1/me").await.ok(200)["account_id"]});
     operator.post(&format!("{path}/staff"), removal).await.ok(200);
     assert!(accepted_role(&other).await.is_null());
     assert_eq!(invite(&operator, "other@example.org", "owner").await, true);

@@ -168,3 +168,11 @@ pub(crate) fn was_refused(status: &Status) -> bool {
 pub(crate) fn was_not_sent(status: &Status) -> bool {
     status.metadata().contains_key(NOT_SENT)
 }
+
+pub(crate) async fn until_its_end(
+    serving: impl Future<Output = Result<(), tonic::transport::Error>>,
+) {
+    if let Err(error) = serving.await {
+        tracing::error!(%error, "the server for the other nodes has ended");
+    }
+}

@@ -63,8 +63,8 @@ impl LastCleanup {
 }
 
 impl CityHandle {
-    /// Removes deleted data from this node's files, and encrypts data of earlier releases, if one of
-    /// both is due. That rewrites the whole state, with pauses.
+    /// Removes deleted data from this node's files, and encrypts data of earlier releases, if one
+    /// of both is due. That rewrites the whole state, with pauses.
     ///
     /// # Errors
     /// The disk is too full or fails, or the city does not answer. Call it again later.
@@ -231,8 +231,8 @@ impl Node {
     }
 }
 
-/// Returns true if the city encrypts its data now, but was founded before it did. `None` if the node
-/// has no city yet.
+/// Returns true if the city encrypts its data now, but was founded before it did. `None` if the
+/// node has no city yet.
 fn has_plain_rows(writer: &Writer) -> Result<Option<bool>, storage::Error> {
     let view = writer.reader().view();
     let Some(city) = view.city()? else { return Ok(None) };

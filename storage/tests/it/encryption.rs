@@ -24,9 +24,12 @@ fn level(level: Level) -> Write {
     Write::Level(Arc::new(CityLevel { level, revision: 1, two_since: None, later_raises }))
 }
 
-fn is_readable(store: &TestStore) -> bool {
-    store.writer.flush().unwrap();
-    let state = store.dir.path().join(store.writer.state_name());
+/// Closes the store, so that no compaction deletes a file, and searches its state.
+fn is_readable(store: TestStore) -> bool {
+    let TestStore { writer, reader, dir, .. } = store;
+    writer.flush().unwrap();
+    let state = dir.path().join(writer.state_name());
+    drop((writer, reader));
     let files = std::fs::read_dir(&state).unwrap().map(|it| std::fs::read(it.unwrap().path()));
     let mut contents = files.flatten().chain([storage::stored_bytes(&state).unwrap()]);
     contents.any(|bytes| bytes.windows(FIELD.len()).any(|it| it == FIELD))
@@ -37,13 +40,12 @@ fn rows_are_encrypted_from_level_six_on_with_the_same_fingerprint() {
     let [mut old, mut new] = [TestStore::new(), TestStore::new()];
     old.apply([level(Level::FIVE), order(1, 1)]);
     new.apply([level(Level::SIX), order(1, 1)]);
-    assert!(is_readable(&old), "the release before must be able to read it");
-    assert!(!is_readable(&new));
     let orders = |it: &TestStore| it.reader.view().fingerprints().unwrap()["orders 1"];
     assert_eq!(orders(&old), orders(&new));
+    assert!(is_readable(old), "the release before must be able to read it");
     let mut new = new.reopen();
     new.apply([order(2, 1)]);
-    assert!(!is_readable(&new), "also after a restart");
+    assert!(!is_readable(new), "before and after a restart");
 }
 
 #[test]
@@ -105,10 +107,10 @@ fn old_rows_are_encrypted_in_steps_that_undo_no_write_and_survive_a_restart() {
     let reader = &converted.reader;
     reader.compaction_steps().iter().for_each(|step| reader.compact(step));
     converted.writer.check_replaced(&old).unwrap();
-    assert!(!is_readable(&converted));
-    assert!(is_readable(&untouched));
     assert_eq!(
         reader.view().fingerprint().unwrap(),
         untouched.reader.view().fingerprint().unwrap()
     );
+    assert!(!is_readable(converted));
+    assert!(is_readable(untouched));
 }

@@ -6,15 +6,21 @@ use crate::deadline::{Deadline, Due};
 use crate::entry::Stamp;
 use crate::ids::CourierId;
 use crate::ledger::{Holder, balance_of};
-use crate::limits::{FORMER_COURIER_BANK_MS, FORMER_COURIER_MS};
 use crate::money::Money;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::sealed::Sealed;
-use crate::time::Timestamp;
+use crate::time::{DAY_MS, Timestamp};
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
+
+/// Time without a change of an erased courier's settled balance after which their bank account
+/// goes. The report on sellers names it, and is due by the end of the next January.
+const FORMER_COURIER_BANK_MS: i64 = 397 * DAY_MS;
+/// Time after an erasure for which a courier's name and tax details stay. Tax offices can ask for
+/// the report on sellers, and for the payroll, for up to ten years.
+const FORMER_COURIER_MS: i64 = 3_653 * DAY_MS;
 
 /// Remains of an erased courier.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -57,8 +63,9 @@ pub(crate) fn check_former_courier(
     let mut changes = Changes::new(stamp);
     changes.write(Write::DropDeadline(deadline));
     let balance = balance_of(city, owner)?;
+    let is_unpaid = balance.amount < Money::ZERO;
     // The year of a recent payout is not reported yet.
-    if balance.amount > Money::ZERO || balance.revision > terms.revision {
+    if is_unpaid || balance.revision > terms.revision {
         former.checked_at = stamp.at.plus_ms(FORMER_COURIER_BANK_MS);
     } else if stamp.at < former.kept_until {
         terms.bank = None;

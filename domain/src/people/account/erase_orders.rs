@@ -40,9 +40,9 @@ pub(crate) fn continue_erasure(
     Ok(changes.yes())
 }
 
-/// Deletes rating texts, delivery photos, trails and card tokens, and rounds the address to a square
-/// kilometre. The newest orders are changed at once, older ones in later log entries. An erased
-/// person places no orders, so the list does not change between the batches.
+/// Deletes rating texts, delivery photos, trails and card tokens, and rounds the address to a
+/// square kilometre. The newest orders are changed at once, older ones in later log entries. An
+/// erased person places no orders, so the list does not change between the batches.
 pub(super) fn clear_orders(
     city: &impl View,
     changes: &mut Changes,
@@ -110,7 +110,8 @@ fn clear_rating(city: &impl View, changes: &mut Changes, id: OrderId) -> Result<
     Ok(())
 }
 
-/// Deletes card tokens and the reasons of refunds. Returns false if the gateway still needs a token.
+/// Deletes card tokens and the reasons of refunds. Returns false if the gateway still needs a
+/// token.
 fn clear_payments(
     city: &impl View,
     changes: &mut Changes,

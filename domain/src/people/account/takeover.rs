@@ -21,8 +21,8 @@ use std::collections::btree_map::Entry;
 use std::sync::Arc;
 
 impl Account {
-    /// Returns whether a first code without the password must not open this account, since it may be
-    /// a stranger's. An operator's opens, because nobody else may be left to return it.
+    /// Returns whether a first code without the password must not open this account, since it may
+    /// be a stranger's. An operator's opens, because nobody else may be left to return it.
     pub fn may_be_of_stranger(&self, level: crate::Level) -> bool {
         let is_unconfirmed = self.verified_at.is_none() && self.is_resident();
         self.is_unproven_visitor()

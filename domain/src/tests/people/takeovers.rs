@@ -1,14 +1,20 @@
-//! Bank accounts and API keys of an account that is taken over by a code.
+//! Bank accounts, API keys and debts of an account that is taken over by a code.
 
-use crate::account::{AttemptCommand, CodeAction, CodePurpose, SendCode, UseCode};
+use crate::account::security::{OwnContact, ReturnAccount, SecurityCommand};
+use crate::account::visit::link::unlisted_login;
+use crate::account::{
+    AttemptCommand, CodeAction, CodePurpose, SendCode, Tab, UseCode, successor_of,
+};
 use crate::books::BooksCommand;
 use crate::ids::SessionId;
 use crate::ledger::Holder;
 use crate::level::RaiseLevel;
+use crate::money::Money;
 use crate::payout::{BankAccount, SetBankAccount};
 use crate::script::{NUMBER, Script, digest};
 use crate::sealed::Sealed;
 use crate::{Actor, Command, Level, Verdict};
+use std::sync::Arc;
 
 fn accept(script: &mut Script, actor: Actor, command: Command) {
     let verdict = script.propose(script.city.at.plus_ms(1), actor, command).verdict;
@@ -96,4 +102,31 @@ fn takeover_of_an_operator_ends_their_webhooks_of_restaurants_until_they_enable_
     assert!(script.line("10:03 endhook w1").contains("NotDue"));
     let repeated = script.line("10:04 rehook w1 on by eve");
     assert!(!repeated.contains("WebhookPut"), "{repeated}");
+}
+
+#[test]
+fn return_to_another_contact_frees_the_successor_of_debt_and_coupons() {
+    let mut script = Script::new();
+    script.run("10:00 signup ana");
+    let account_id = script.account_id("ana");
+    let ana = script.city.accounts.get_mut(&account_id).unwrap();
+    Arc::make_mut(ana).login = unlisted_login(account_id);
+    let successor = successor_of(account_id);
+    let tab = Tab {
+        account_id: successor,
+        charged_orders: 1,
+        debt: Money::ZERO,
+        revision: 1,
+        earlier: vec![account_id],
+        vouchers: Vec::new(),
+        bound: vec![account_id],
+    };
+    script.city.tabs.insert(successor, Arc::new(tab));
+
+    let contact = OwnContact { login: digest("the right one"), contact: Sealed(vec![1; 40]) };
+    let command = ReturnAccount { account_id, contact, reason: "knew the order".to_owned() };
+    let support = log_in(&mut script, "op");
+    accept(&mut script, support, SecurityCommand::Return(command).into());
+    let tab = &script.city.tabs[&successor];
+    assert_eq!((&tab.earlier[..], &tab.bound[..]), (&[][..], &[][..]));
 }

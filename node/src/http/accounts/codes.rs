@@ -21,10 +21,12 @@ use domain::ids::NoticeId;
 use domain::limits::CODE_MS;
 use domain::notice::Channel;
 use domain::sealed::{Digest, Sealed};
+use domain::time::Timestamp;
 use domain::{Actor, Command, Level};
 use node_outbound::notices::{OutgoingMessage, Wording, code_text};
 use node_people::contacts::NoContact;
 use node_process::clock;
+use storage::CityView;
 
 /// Number of different codes with six digits.
 const CODES: u64 = 1_000_000;
@@ -173,9 +175,9 @@ pub(super) fn send(
 ///
 /// A code for `sign_up` creates an account without a password.
 ///
-/// Somebody else may have signed up with a contact that no code has confirmed yet. So its first code
-/// opens a new, empty account, and only support can return the earlier one. To confirm the contact
-/// of an account, use `POST /v1/login/otp/verify`, which asks for its password.
+/// Somebody else may have signed up with a contact that no code has confirmed yet. So its first
+/// code opens a new, empty account, and only support can return the earlier one. To confirm the
+/// contact of an account, use `POST /v1/login/otp/verify`, which asks for its password.
 ///
 /// With an access token of that account, or for an operator, the account stays. It then loses its
 /// password, other logins, bank accounts, saved data, API keys, webhooks and appointed staff.
@@ -279,8 +281,8 @@ pub(super) async fn newcomer(
 
 /// Reset a password with a one-time code
 ///
-/// Ends all other logins and logs in. If this is the first code of the account, it opens a new one or
-/// clears it, as `POST /v1/otp/verify` does.
+/// Ends all other logins and logs in. If this is the first code of the account, it opens a new one
+/// or clears it, as `POST /v1/otp/verify` does.
 #[utoipa::path(post, path = "/password/reset", tag = "accounts", security(()),
     request_body = shape::ResetRequest,
     responses((status = 200, body = shape::LoginAnswer,
@@ -328,4 +330,28 @@ pub(super) async fn contact(desk: &LoginContext, login: &str) -> ApiResult<(Stri
     let contact = contact.map_err(wrong)?;
     let login = desk.login_of(&contact).await?;
     Ok((contact.text, login))
+}
+
+impl LoginContext {
+    /// Returns whether the request has a token of one of the account's sessions. The token may have
+    /// expired while the person waited for a code.
+    pub(crate) fn comes_from(&self, view: &CityView, account: &Account) -> ApiResult<bool> {
+        let claims =
+            self.token.as_ref().and_then(|it| self.parts.tokens.check(Timestamp(0), it).ok());
+        let Some(claims) = claims else { return Ok(false) };
+        let session = view.session(claims.session_id)?;
+        Ok(session.is_some_and(|it| it.account_id == account.id && it.epoch == account.epoch))
+    }
+
+    /// Counts a wrong code, and returns the refusal. It proposes no digits, since by the leader's
+    /// clock they might be valid, and open or clear an account.
+    pub(crate) async fn count_wrong_code(&self, login: Digest, purpose: CodePurpose) -> ApiError {
+        let action = match purpose {
+            CodePurpose::LogIn => CodeAction::LogIn,
+            CodePurpose::SignUp => CodeAction::SignUp(Box::new(self.guess(login))),
+            CodePurpose::Reset => CodeAction::Reset(String::new()),
+        };
+        let counted = self.use_code(login, "", action, Sealed::default()).await;
+        counted.err().unwrap_or_else(|| ApiError::new(Code::CodeWrong))
+    }
 }

@@ -20,8 +20,8 @@ use axum::http::header;
 use axum::http::request::Parts;
 use cluster_config::Secrets;
 use domain::account::{
-    Account, AttemptCommand, CodeAction, CodePurpose, CountWrongPassword, OpenSession, OwnCommand,
-    SetPassword, SignUp, UseCode, password_locked_until,
+    Account, AttemptCommand, CodeAction, CountWrongPassword, OpenSession, OwnCommand, SetPassword,
+    SignUp, UseCode, password_locked_until,
 };
 use domain::city::{RecoverContact, RestoreCommand};
 use domain::ids::{AccountId, CityNumber, SessionId};
@@ -67,7 +67,7 @@ pub(crate) struct LoginContext {
     pub(super) key: Option<String>,
     pub(crate) kind: ClientKind,
     /// Access token of the request, which no login needs.
-    token: Option<String>,
+    pub(super) token: Option<String>,
 }
 
 /// The sender of a request, as one city describes them to another.
@@ -126,28 +126,6 @@ impl LoginContext {
     pub(crate) fn for_client(self, client: LoginClient) -> Self {
         let LoginClient { origin, device, languages, factor, key, kind } = client;
         Self { origin, device, languages, factor, key, kind, ..self }
-    }
-
-    /// Returns whether the request has a token of one of the account's sessions. The token may have
-    /// expired while the person waited for a code.
-    pub(crate) fn comes_from(&self, view: &CityView, account: &Account) -> ApiResult<bool> {
-        let claims =
-            self.token.as_ref().and_then(|it| self.parts.tokens.check(Timestamp(0), it).ok());
-        let Some(claims) = claims else { return Ok(false) };
-        let session = view.session(claims.session_id)?;
-        Ok(session.is_some_and(|it| it.account_id == account.id && it.epoch == account.epoch))
-    }
-
-    /// Counts a wrong code, and returns the refusal. It proposes no digits, since by the leader's
-    /// clock they might be valid, and open or clear an account.
-    pub(crate) async fn count_wrong_code(&self, login: Digest, purpose: CodePurpose) -> ApiError {
-        let action = match purpose {
-            CodePurpose::LogIn => CodeAction::LogIn,
-            CodePurpose::SignUp => CodeAction::SignUp(Box::new(self.guess(login))),
-            CodePurpose::Reset => CodeAction::Reset(String::new()),
-        };
-        let counted = self.use_code(login, "", action, Sealed::default()).await;
-        counted.err().unwrap_or_else(|| ApiError::new(Code::CodeWrong))
     }
 
     /// Finds the account of a typed contact on this replica. `None` also if it is no valid contact.

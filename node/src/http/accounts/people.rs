@@ -50,9 +50,9 @@ const PAGES: usize = 100;
 /// expires. You give up unused vouchers and undecided claims.
 ///
 /// Amounts, dates, ids and the stars of ratings stay, and so do the names on receipts and
-/// statements, and the bank accounts of past payouts. For a year, a keyed hash of your contact keeps
-/// your debt and the coupons that you have used. A courier's bank account stays until they are paid,
-/// and their name and tax details for ten years.
+/// statements, and the bank accounts of past payouts. For a year, a keyed hash of your contact
+/// keeps your debt and the coupons that you have used. A courier's bank account stays until they
+/// are paid, and their name and tax details for ten years.
 ///
 /// Refused while you have an open order, or hold cash as a courier. If you log in with codes, set a
 /// password first with a code for `reset`.

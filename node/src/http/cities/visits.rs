@@ -131,8 +131,8 @@ pub(crate) async fn issue_tokens(
 }
 
 /// Gives the owner of an unconfirmed contact an empty account, so that they never see the orders,
-/// addresses and name of a stranger. Does nothing for other contacts, or if the request comes from a
-/// session of the account.
+/// addresses and name of a stranger. Does nothing for other contacts, or if the request comes from
+/// a session of the account.
 ///
 /// # Errors
 /// `code_wrong`, after the attempt was counted. `banned`, or the city cannot write.

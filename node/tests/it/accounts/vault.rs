@@ -5,6 +5,7 @@ use crate::city::{CitySetup, TestCity, until};
 use crate::orders::after_order::charged;
 use crate::people::{DOOR, PASSWORD, TestPerson, point};
 use api::codes::Code;
+use cluster_config::KeySource;
 use serde_json::{Value, json};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -22,9 +23,13 @@ const CANARIES: [&str; 4] =
 const KEPT: [&str; 6] =
     ["Cotingalina", "Nido Hoatzin", "Calle Tucaneta", "knock Jabiru", "tok_motmot", "Trogoncard"];
 
-/// Returns all files in a folder that contain these bytes.
+/// Returns all files in a folder that contain these bytes. In the folder of a test city, it also
+/// decrypts rows with the city's key.
 pub(crate) fn holding(dir: &Path, bytes: &[u8]) -> Vec<PathBuf> {
     assert!(dir.is_dir(), "{}", dir.display());
+    let secret = node_process::secrets::city_key(&KeySource::File(dir.join("key")));
+    let key = dir.join("key").exists().then(|| storage::Key::of_city(&secret.unwrap()));
+    let has = |content: &Vec<u8>| content.windows(bytes.len()).any(|some| some == bytes);
     let (mut found, mut todo) = (Vec::new(), vec![dir.to_owned()]);
     while let Some(dir) = todo.pop() {
         let entries = fs::read_dir(&dir);
@@ -37,7 +42,8 @@ pub(crate) fn holding(dir: &Path, bytes: &[u8]) -> Vec<PathBuf> {
             if path.is_dir() {
                 todo.push(path);
             } else if let Ok(file) = fs::read(&path)
-                && file.windows(bytes.len()).any(|some| some == bytes)
+                && (has(&file)
+                    || key.as_ref().is_some_and(|it| it.values_in(&file).iter().any(has)))
             {
                 found.push(path);
             }

@@ -6,6 +6,7 @@ use crate::city::until;
 use crate::cold::{COLD, history, move_all};
 use crate::http::Api;
 use archive::cold::{Cell, read_table};
+use domain::account::Account;
 use serde_json::{Value, json};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -34,6 +35,29 @@ async fn past_is_counted(desk: &Api) {
     let report = "/v1/admin/report?from=2026-01-01&to=2026-12-31";
     let is_counted = async || (desk.get(report).await.ok(200)["is_complete"] == true).then_some(());
     until("the past is counted", is_counted).await;
+}
+
+/// Returns the erased accounts whose orders the leader will change again.
+fn incomplete_erasures(data: &Path) -> Vec<Account> {
+    let (_writer, reader) = storage::open(data, &storage::Settings::for_tests()).unwrap();
+    let view = reader.view();
+    let all = view.accounts().map(|it| Account::clone(&it.unwrap()));
+    all.filter(|it| it.erased.is_some_and(|erasure| !erasure.is_full)).collect()
+}
+
+async fn erasures_are_completed(desk: &Api, accounts: &[Account]) {
+    until("the old erasures are completed", async || {
+        let page = desk.get("/v1/admin/audit/find?command=erase_again&limit=200").await.ok(200);
+        let is_completed = |account: &Account| {
+            let mut entries = page["data"].as_array().unwrap().iter();
+            entries.any(|it| {
+                it["subject"] == account.id.to_string()
+                    && it["index"].as_u64() > Some(account.revision)
+            })
+        };
+        accounts.iter().all(is_completed).then_some(())
+    })
+    .await;
 }
 
 /// Compares the commission and pay of completed orders with what their payees got in the ledger.
@@ -87,8 +111,10 @@ async fn released_cities_show_the_same_orders_after_they_have_moved() {
             create_marked_place(dir.path()).await;
         }
         fs::write(&config, text + TABLE).unwrap();
+        let incomplete = incomplete_erasures(&dir.path().join("data"));
         let opened = folder.start_in(dir).await;
         let desk = opened.by(&json!("founder"));
+        erasures_are_completed(desk, &incomplete).await;
         let before = history(desk).await;
         let stored = move_all(desk).await["stored"].take();
         assert!(stored["orders"].as_u64() > Some(5) && stored["ledger_entries"].as_u64() > Some(5));

@@ -131,16 +131,19 @@ async fn nothing_of_any_command_is_readable_in_node_backup_or_cold_storage_witho
     let story = tell_story(&data).await;
     until_free(&data).await;
 
-    cold::create_marked_place(dir.path()).await;
-    let config = dir.path().join("node.toml");
-    fs::write(&config, fs::read_to_string(&config).unwrap() + cold::TABLE).unwrap();
-    backup::configure_backup(dir.path());
+    let without_backup = backup::configure_backup(dir.path());
     let opened = ReleasedNode::start(dir, story.end.0, &people::founder()).await;
     backup::status(&opened, "base", Value::is_u64).await;
-    let stored = move_all(opened.by(&json!("founder"))).await["stored"].take();
-    assert!(stored["orders"].as_u64() > Some(5), "{stored}");
     let last = opened.node.city().applied();
     backup::status(&opened, "shipped", |it| it.as_u64() >= Some(last)).await;
+    let dir = opened.stop().await;
+
+    // A city with a backup would need a second place for cold storage.
+    cold::create_marked_place(dir.path()).await;
+    fs::write(dir.path().join("node.toml"), without_backup + cold::TABLE).unwrap();
+    let opened = ReleasedNode::start(dir, story.end.0, &people::founder()).await;
+    let stored = move_all(opened.by(&json!("founder"))).await["stored"].take();
+    assert!(stored["orders"].as_u64() > Some(5), "{stored}");
     let dir = opened.stop().await;
 
     let mut marks = marks_of(&story, None);

@@ -161,7 +161,7 @@ fn report_is_the_ledger_less_the_hours_and_follows_a_correction() {
         desk.post(&erase, json!({"reason": "She has asked for it"})).await.ok(200);
         let row = file().await;
         assert!(row.ends_with(",30.0,2.0000,2.0000,30.00,EUR,corrected,\r\n"), "{row}");
-        assert!(!row.contains("Ana"), "{row}");
+        assert!(row.contains(",'=Ana,"), "the payroll needs the name: {row}");
     });
 }
 

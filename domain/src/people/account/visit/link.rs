@@ -11,15 +11,18 @@ use crate::deadline::{Deadline, Due};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::ids::AccountId;
-use crate::limits::SET_ASIDE_MS;
 use crate::notice::Preferences;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::sealed::Digest;
+use crate::time::DAY_MS;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use std::sync::Arc;
+
+/// Time after which an account that was set aside is erased.
+const SET_ASIDE_MS: i64 = 365 * DAY_MS;
 
 /// Takes a contact from an unconfirmed account, and creates an empty one for the person who has
 /// a code for it. The code stays valid for the login that follows.

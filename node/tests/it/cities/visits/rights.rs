@@ -1,8 +1,8 @@
 //! Tests of what a token of another city does not allow, and of the data that follows it.
 
 use super::*;
+use crate::accounts::vault::holding;
 use crate::city::FOUNDER_PASSWORD;
-use crate::marks::Marks;
 use domain::Level;
 use domain::ids::CityNumber;
 use node_people::tokens::Tokens;
@@ -105,12 +105,8 @@ async fn personal_data_reaches_only_a_visited_city_and_is_sealed_there() {
 
     assert_eq!(me(&network, 2, &token(&zoe)).await.ok(200)["locale"], "pt");
     assert!(found().await);
-    let mut marks = Marks::default();
-    marks.add("admission", b"home_id");
-    marks.add("contact", b"uintanilha");
-    let (secret, _) = node_process::secrets::of_city(network.city(2).config(1)).unwrap();
-    let key = storage::Key::of_city(&secret);
-    let found = marks.found_in(network.city(2).dir(), Some(&key));
-    assert_eq!(Vec::from_iter(found.keys()), ["admission"], "the city's key opens no contact");
+    let is_stored = |word: &[u8]| !holding(network.city(2).dir(), word).is_empty();
+    assert!(is_stored(b"home_id"), "the city's key opens the admission in the log");
+    assert!(!is_stored(b"uintanilha"));
     network.end().await;
 }

@@ -2,12 +2,12 @@
 
 use crate::released::logins::send_code;
 use crate::released::scene::{SAME, Scene, YES};
-use domain::Command;
 use domain::account::security::{OwnContact, ReturnAccount, SecurityCommand};
 use domain::account::visit::{ReleaseContact, VisitCommand};
 use domain::account::{CodePurpose, SignUp, successor_of};
 use domain::script::digest;
 use domain::sealed::{Digest, Sealed};
+use domain::{Actor, Command};
 
 pub(super) fn tell(scene: &mut Scene<'_>) {
     scene.lines(&["signup mistyped", "signup neighbour"]);
@@ -29,7 +29,13 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
 
     scene.send("neighbour", give(own_login), "Forbidden");
     let taken = scene.script.sign_up_of("neighbour").login;
-    scene.send("op", give(taken), "ContactTaken");
-    scene.send("op", give(own_login), YES);
-    scene.send("op", give(own_login), SAME);
+    scene.send("op", give(own_login), "LoginNotFresh");
+    scene.line("login op session op-return token a", YES);
+    let operator_id = scene.script.account_id("op");
+    let session_id = Some(scene.script.session_id("op-return"));
+    let epoch = scene.script.city.accounts[&operator_id].epoch;
+    let fresh = Actor::Account { account_id: operator_id, session_id, epoch };
+    for (login, expected) in [(taken, "ContactTaken"), (own_login, YES), (own_login, SAME)] {
+        scene.send_as(fresh.clone(), give(login), expected);
+    }
 }
