@@ -63,7 +63,9 @@ impl Cluster {
     /// If the command fails.
     pub async fn restore(&self, id: u64) -> Result<()> {
         let mut command = tokio::process::Command::new(&self.fdnode);
-        command.args(["restore", "--from-node"]).arg(self.data_dir(id)?).kill_on_drop(true);
+        let node = self.nodes.get(&id).with_context(|| format!("there is no node {id}"))?;
+        command.args(["restore", "--from-node"]).arg(&node.config.node.data_dir);
+        command.arg("--city-key").arg(node.config.secrets.city_key.to_string()).kill_on_drop(true);
         let output = command.output().await.context("cannot run fdnode")?;
         let said = String::from_utf8_lossy(&output.stderr);
         ensure!(output.status.success(), "fdnode restore: {}\n{said}", output.status);

@@ -68,7 +68,7 @@ test("mistyped password at the first code does not clear the account", { skip },
   }
   await page.getByRole("dialog").getByRole("alert").waitFor();
   await press(page, "Forgot password?");
-  await shows(page, "this removes saved addresses");
+  await shows(page, "this opens a new, empty account");
   await page.getByLabel("New password").fill("correct horse battery");
   await press(page, "Save password");
   await shows(page, "Start the shift");

@@ -51,8 +51,8 @@ const PAGES: usize = 100;
 ///
 /// Amounts, dates, ids and the stars of ratings stay, and so do the names on receipts and
 /// statements, and the bank accounts of past payouts. For a year, a keyed hash of your contact
-/// keeps your debt and the coupons that you have used. A courier's bank account stays until they
-/// are paid, and their name and tax details for ten years.
+/// keeps your debt and the coupons that you have used. A courier's bank account stays for up to 26
+/// months after they are paid, and their name and tax details for ten years.
 ///
 /// Refused while you have an open order, or hold cash as a courier. If you log in with codes, set a
 /// password first with a code for `reset`.

@@ -70,7 +70,7 @@ export const de: Translation<typeof en> = {
   leave_copies:
     "Verschlüsselte Kopien auf Servern und in Sicherungen verfallen später, meist binnen fünf Wochen.",
   leave_courier:
-    "Ihren Kurierlohn erhalten Sie weiterhin. Ihr Bankkonto bleibt bis dahin gespeichert, Name und Steuerdaten zehn Jahre.",
+    "Ihren Kurierlohn erhalten Sie weiterhin. Ihr Bankkonto bleibt danach bis zu 26 Monate gespeichert, Name und Steuerdaten zehn Jahre.",
   leave_now: "Endgültig löschen",
   password_wrong: "Dieses Passwort ist falsch. Versuchen Sie es noch einmal.",
   code_sent: "Sechsstelliger Code, gesendet an {contact}",

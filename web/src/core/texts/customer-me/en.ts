@@ -76,7 +76,7 @@ export const en = {
   leave_copies:
     "Encrypted copies on servers and in backups expire later, usually within five weeks.",
   leave_courier:
-    "You still get your pay as a courier. Your bank account stays until then, and your name and tax details for ten years.",
+    "You still get your pay as a courier. Your bank account stays up to 26 months after that, and your name and tax details for ten years.",
   leave_now: "Delete permanently",
   password_wrong: "This password is wrong. Try again.",
   code_sent: "Six-digit code sent to {contact}",

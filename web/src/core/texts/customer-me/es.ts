@@ -70,7 +70,7 @@ export const es: Translation<typeof en> = {
   leave_copies:
     "Las copias cifradas en servidores y copias de seguridad caducan después, normalmente en cinco semanas.",
   leave_courier:
-    "Cobrará lo que se le deba como repartidor. Su cuenta bancaria se conserva hasta entonces, y su nombre y datos fiscales diez años.",
+    "Cobrará lo que se le deba como repartidor. Su cuenta bancaria se conserva hasta 26 meses más, y su nombre y datos fiscales diez años.",
   leave_now: "Eliminar definitivamente",
   password_wrong: "Esta contraseña no es correcta. Inténtelo de nuevo.",
   code_sent: "Código de seis cifras enviado a {contact}",

@@ -71,7 +71,7 @@ export const fr: Translation<typeof en> = {
   leave_copies:
     "Les copies chiffrées des serveurs et sauvegardes expirent ensuite, en général sous cinq semaines.",
   leave_courier:
-    "Vos gains de coursier vous seront versés. Votre compte bancaire est conservé jusque-là, vos nom et données fiscales dix ans.",
+    "Vos gains de coursier vous seront versés. Votre compte bancaire est conservé jusqu’à 26 mois de plus, vos nom et données fiscales dix ans.",
   leave_now: "Supprimer définitivement",
   password_wrong: "Ce mot de passe est incorrect. Réessayez.",
   code_sent: "Code à six chiffres envoyé à {contact}",

@@ -69,7 +69,7 @@ export const pt: Translation<typeof en> = {
   leave_copies:
     "As cópias cifradas nos servidores e cópias de segurança expiram depois, normalmente em cinco semanas.",
   leave_courier:
-    "Continua a receber o que ganhou como estafeta. A conta bancária fica até lá, e o nome e os dados fiscais dez anos.",
+    "Continua a receber o que ganhou como estafeta. A conta bancária fica até 26 meses depois, e o nome e os dados fiscais dez anos.",
   leave_now: "Eliminar definitivamente",
   password_wrong: "Esta palavra-passe está errada. Tente de novo.",
   code_sent: "Código de seis algarismos enviado para {contact}",
