@@ -24,7 +24,7 @@ test("forgotten password is set by a code in a city that sends only e-mail", {
   await contact.fill("kitchen@marisol.example");
   await press(page, "Send code");
   await press(page, "Send again");
-  await shows(page, "Only the newest code works.", "this removes saved addresses");
+  await shows(page, "Only the newest code works.", "this opens a new, empty account");
   await page.reload();
   await page.getByLabel("Six-digit code").fill("123456 is your code.");
   await page.getByLabel("New password").fill("correct horse battery");
