@@ -53,6 +53,7 @@ pub(crate) const SOAK: &[Pattern] = &[
     Named("node", "mornings"),
     Named("node", "years"),
     Named("node", "with_a_recovery_file"),
+    Named("node", "nothing_of_any_command_is_readable_in_node_backup_or_cold_storage_without_keys"),
 ];
 pub(crate) const WITH_PEERS: &[Pattern] = &[
     Program("archive", "s3"),

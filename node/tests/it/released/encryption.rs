@@ -18,6 +18,8 @@ use storage::codec;
 
 /// Start of every marked text.
 const MARK: &str = "marked-";
+/// Fewest letters of a field and its text. A shorter pair occurs in ciphertext by chance.
+const SHORTEST: usize = 5;
 /// Door, card token, a kitchen's answer to a claim, and reasons of a bonus and a fraud case.
 const ONCE_READABLE: [&str; 5] = [
     "place_order lat_e7",
@@ -35,7 +37,9 @@ fn add_fields(marks: &mut Marks, command: &str, field: &str, value: &Value) {
             fields.iter().for_each(|(field, value)| add_fields(marks, command, field, value));
         }
         Value::Array(items) => items.iter().for_each(|it| add_fields(marks, command, field, it)),
-        Value::String(text) if !text.is_empty() => marks.add_field(&name, field, text),
+        Value::String(text) if !text.is_empty() && field.len() + text.len() >= SHORTEST => {
+            marks.add_field(&name, field, text);
+        }
         Value::Number(number) if field.ends_with("_e7") => {
             marks.add_field(&name, field, &number.as_i64());
         }
@@ -71,6 +75,10 @@ fn marked(command: &Command) -> Command {
     let json = serde_json::to_value(command).unwrap();
     let mut all = BTreeSet::new();
     texts(&json, "", &mut all);
+    // The open tables of cold storage have the published name of a restaurant.
+    if json.to_string().contains("\"profile\":") {
+        all.retain(|(field, _)| *field != "name");
+    }
     let mut bytes = codec::encode(command);
     for (field, text) in all {
         let old = pair(field, text);
