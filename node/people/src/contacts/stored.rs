@@ -62,6 +62,6 @@ fn is_phone(contact: &str) -> bool {
 /// none, since its contact is somebody else's.
 pub fn contacts_of(vault: &Vault, account: &Account) -> impl Iterator<Item = String> {
     let second = account.second_contact.as_ref().map(|it| &it.contact);
-    let first = Some(&account.contact).filter(|_| !account.is_set_aside());
+    let first = (!account.is_set_aside()).then_some(&account.contact);
     first.into_iter().chain(second).filter_map(|it| vault.open(account.id, it))
 }
