@@ -132,7 +132,7 @@ impl Node {
         self.keeps_log_upto(self.progress.applied().saturating_sub(kept))
     }
 
-    /// Whether the backup still needs one of the log entries up to this index.
+    /// Returns whether the backup still needs one of the log entries up to this index.
     pub(crate) fn keeps_log_upto(&self, cut: u64) -> bool {
         let gathered = self.progress.bytes_since_snapshot.load(Ordering::Relaxed);
         // A node with a full disk accepts no orders, which would be worse than a gap in the backup.

@@ -189,8 +189,8 @@ async fn confirm_with_password(
     let (passwords, stored) = (&desk.parts.passwords, Some(account.password.clone()));
     let can_confirm = desk.reads.here().has_rule(Rule::TakeoverClearsAccount)?;
     if can_confirm && (keep || passwords.check(password.clone(), stored).await?) {
-        let wish = CodeAction::Confirm(hashed(account.password.as_bytes()));
-        return desk.use_code(account.login, digits, wish, device).await;
+        let action = CodeAction::Confirm(hashed(account.password.as_bytes()));
+        return desk.use_code(account.login, digits, action, device).await;
     }
     release_contact(desk, owner.contact, account.login, CodePurpose::LogIn, digits, owner.name)
         .await?;

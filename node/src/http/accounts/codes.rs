@@ -175,9 +175,9 @@ pub(super) fn send(
 ///
 /// A code for `sign_up` creates an account without a password.
 ///
-/// Somebody else may have signed up with a contact that no code has confirmed yet. So its first
-/// code opens a new, empty account, and only support can return the earlier one. To confirm the
-/// contact of an account, use `POST /v1/login/otp/verify`, which asks for its password.
+/// The first code of an unconfirmed contact opens a new, empty account, since somebody else may
+/// have signed up with it. Only support can return the earlier one. To confirm the contact of an
+/// account, use `POST /v1/login/otp/verify`, which asks for its password.
 ///
 /// With an access token of that account, or for an operator, the account stays. It then loses its
 /// password, other logins, bank accounts, saved data, API keys, webhooks and appointed staff.

@@ -161,13 +161,14 @@ impl ErasureContext {
     pub(crate) async fn erase(
         &self,
         actor: Actor,
-        wish: ErasePerson,
+        command: ErasePerson,
     ) -> ApiResult<(WriteResult, shape::ErasureReceipt)> {
-        let account_id = wish.account_id;
+        let account_id = command.account_id;
         let view = self.reads.newest().await?.view;
         let courier_name = sealing::seal_courier_name(&self.vault, &view, account_id)?;
-        let wish = ErasePerson { courier_name, ..wish };
-        let done = self.log.propose(actor, Command::Own(Box::new(OwnCommand::Erase(wish)))).await?;
+        let command = ErasePerson { courier_name, ..command };
+        let done =
+            self.log.propose(actor, Command::Own(Box::new(OwnCommand::Erase(command)))).await?;
         self.reads.after_write(done.index).await?;
         Ok((done, self.receipt(account_id).await?))
     }
