@@ -176,6 +176,8 @@ export const serve = async (parts: Part[], files: Files[] = [], port = 0) => {
       return answer.end(JSON.stringify(refused.problem));
     });
   });
+  // WebKit fails a request if the server closes an idle connection just as it is used again.
+  server.keepAliveTimeout = 0;
   await new Promise<void>((resolve) => server.listen(port, "127.0.0.1", resolve));
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
