@@ -53,6 +53,8 @@ pub struct CitySetup {
     /// Time that a restaurant has to accept an order, in seconds. If `None`, the city's default
     /// applies.
     pub accept_s: Option<u32>,
+    /// Highest feature level of the city. If `None`, it has the newest.
+    pub level: Option<u32>,
     /// Whether the nodes write a backup, into a folder beside their own.
     pub backup: bool,
     /// True if the city has one node instead of [`NODES`].
@@ -366,13 +368,15 @@ pub(crate) async fn configure(dir: &Path, setup: &CitySetup) -> Result<()> {
         Some(extract) => prepare_roads(extract, dir).await?,
         None => setup.roads.clone().map(|(file, _)| file),
     };
-    let is_usual = setup.accept_s.is_none() && !setup.backup && setup.dispatch.is_none();
+    let has_usual_rules = setup.accept_s.is_none() && setup.level.is_none();
+    let is_usual = has_usual_rules && !setup.backup && setup.dispatch.is_none();
     if is_usual && roads.is_none() && setup.mail_relay.is_none() && !setup.straight_lines {
         return Ok(());
     }
     reconfigure(dir, setup.nodes(), |config| {
         config.city.rules.accept_s = setup.accept_s.unwrap_or(config.city.rules.accept_s);
         config.dispatch = setup.dispatch.unwrap_or(config.dispatch);
+        config.upgrade.newest_level = setup.level;
         config.map.roads.clone_from(&roads);
         config.map.straight_lines = setup.straight_lines;
         if let Some(relay) = setup.mail_relay {

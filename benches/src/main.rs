@@ -35,6 +35,9 @@ enum Command {
         /// First port of the city [default: free ports].
         #[arg(long, global = true, value_name = "PORT")]
         base_port: Option<u16>,
+        /// Keep the city at this feature level, to measure what a later one costs.
+        #[arg(long, global = true)]
+        level: Option<u32>,
         #[command(subcommand)]
         bench: Bench,
     },
@@ -94,14 +97,15 @@ fn main() -> ExitCode {
 }
 
 async fn run(command: Command) -> Result<()> {
-    let (data, base_port, bench) = match command {
+    let (data, base_port, level, bench) = match command {
         Command::Demo(options) => return demo::run(&options).await,
-        Command::Bench { data, base_port, bench } => (data, base_port, bench),
+        Command::Bench { data, base_port, level, bench } => (data, base_port, level, bench),
     };
     // The measured towns are generated, and do not fit the streets of the sample city.
     let setup = CitySetup {
         data,
         base_port,
+        level,
         straight_lines: true,
         accept_s: Some(PATIENT_S),
         ..CitySetup::default()

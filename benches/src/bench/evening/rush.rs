@@ -164,6 +164,7 @@ async fn play(options: &Options, setup: &CitySetup, rate: f64) -> Result<Option<
     let setup = CitySetup {
         data: Some(city.clone()),
         base_port: setup.base_port,
+        level: setup.level,
         single_node: options.single_node,
         roads: Some((file, streets.extent)),
         https: true,
