@@ -1,6 +1,8 @@
 //! Tests what is left of an erased person for somebody who has the disks and all keys of the city.
 
 use super::{Shop, all_rows, folders, move_all, text};
+use crate::city::{TestCity, until};
+use crate::clock::TestClock;
 use crate::marks::Marks;
 use crate::people::{DOOR, PASSWORD, TestPerson};
 use domain::position::Position;
@@ -67,10 +69,10 @@ impl Shop {
     }
 
     async fn clean_up_after(&self, time: Duration) {
-        crate::clock::TestClock::default().forward(time);
+        TestClock::default().forward(time);
         for node in self.city.running() {
             let log = self.city.log(node);
-            crate::city::until("the cleanup succeeds", async || log.clean_up().await.ok()).await;
+            until("the cleanup succeeds", async || log.clean_up().await.ok()).await;
         }
     }
 }
@@ -114,6 +116,27 @@ async fn erased_person_leaves_log_state_and_snapshots_within_the_stated_time() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn cleanup_keeps_the_log_for_a_lagging_backup_until_it_is_three_days_late() {
+    const DAY: Duration = Duration::from_secs(24 * 3_600);
+    let city = TestCity::start().await;
+    city.founder().await;
+    let log = city.log(1);
+    let has_first_entry = async || log.logged(1, 1).await.unwrap().unwrap().first == 1;
+    log.clean_up().await.unwrap();
+    log.keep_log_from(1);
+    TestClock::default().forward(11 * DAY);
+    let refusal = until("the cleanup is due", async || log.clean_up().await.err()).await;
+    assert!(refusal.to_string().contains("the backup has not fetched"), "{refusal}");
+    assert!(has_first_entry().await);
+    assert_eq!(log.cleanup_warning(), None);
+
+    TestClock::default().forward(3 * DAY);
+    until("the cleanup succeeds", async || log.clean_up().await.ok()).await;
+    assert!(!has_first_entry().await);
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn erasure_of_the_last_release_loses_its_claims_after_the_upgrade() {
     let (_places, mut setup) = folders();
     setup.tables += "[upgrade]\nnewest_level = 5\nsoak_s = 0\n";
@@ -125,7 +148,7 @@ async fn erasure_of_the_last_release_loses_its_claims_after_the_upgrade() {
     shop.city.stop_all().await;
     shop.city.set_newest_level(1, None);
     shop.city.start_all().await;
-    crate::city::until("the claim is gone", async || {
+    until("the claim is gone", async || {
         all_rows(&shop.desk(), settled).await.is_empty().then_some(())
     })
     .await;
