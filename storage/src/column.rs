@@ -220,6 +220,7 @@ pub(crate) enum KeyKind {
     FundsOfHolder = 160,
     HoursToCheck = 165,
     CheckByExpiry = 166,
+    DisplacedAccount = 169,
     // queues
     Deadline = 80,
     Work = 81,

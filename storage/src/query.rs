@@ -374,6 +374,27 @@ impl CityView {
             None => Ok(None),
         }
     }
+
+    /// Returns the account that had to give its contact to this one, until it is returned.
+    pub fn displaced_by(&self, successor: AccountId) -> Result<Option<Arc<Account>>, Error> {
+        for has_role in [false, true] {
+            let row = record::displaced(has_role).bytes(&successor.0);
+            if let Some(id) = self.get(Column::Index, row.as_ref())? {
+                return self.record::<Account>(account_id(&id)?);
+            }
+        }
+        Ok(None)
+    }
+
+    /// Returns up to `most` displaced accounts of couriers and of restaurants' staff.
+    pub fn displaced_with_role(&self, most: usize) -> Result<Vec<Arc<Account>>, Error> {
+        let list = record::displaced(true);
+        let mut found = Vec::new();
+        for row in self.rows(Column::Index, list, list.behind()).take(most) {
+            found.extend(self.record::<Account>(account_id(&row?.1)?)?);
+        }
+        Ok(found)
+    }
 }
 
 macro_rules! reads {

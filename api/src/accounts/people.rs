@@ -107,10 +107,14 @@ pub struct PersonFound {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = 2)]
     pub home_city: Option<u16>,
-    /// True if the owner of the contact has got a new account, and nobody has logged in to this one
-    /// since. Support can then return it.
+    /// True if the owner of the contact has got a new account, so that nobody can log in to this
+    /// one. Support can then return it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_set_aside: bool,
+    /// True if support has returned the account, and nobody has logged in since. Support can then
+    /// still correct its contact.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_returned: bool,
 }
 
 /// Proof of an erasure.

@@ -97,11 +97,11 @@ pub struct AttentionItem {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "cou_0004hnq5w1k60vy4q8d3j2m7zc")]
     pub courier_id: Option<CourierId>,
-    /// Name of that courier, for `hours_to_check` and `check_expires`.
+    /// Name of that courier, for `hours_to_check`, `check_expires` and `locked_out`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "Ana Garcia")]
     pub courier_name: Option<String>,
-    /// Account of that courier, for the same tasks.
+    /// Account of that courier for the same tasks, or of the staff member who is locked out.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "acc_0004hnq5w1k60vy4q8d3j2m7zc")]
     pub account_id: Option<AccountId>,
@@ -161,6 +161,8 @@ pub enum NeedKind {
     LastShiftEnds,
     /// No courier could be requested for a standing delivery.
     StandingFailed,
+    /// A courier or a restaurant's staff member cannot log in, since their account was set aside.
+    LockedOut,
     /// A node does not answer, or takes no requests.
     ServerMissing,
     /// The payment gateway keeps failing a request.
@@ -203,7 +205,7 @@ pub enum NeedKind {
 
 impl NeedKind {
     /// All reasons.
-    pub const ALL: [Self; 30] = [
+    pub const ALL: [Self; 31] = [
         Self::DeliveryFailed,
         Self::PinLocked,
         Self::CourierLeft,
@@ -215,6 +217,7 @@ impl NeedKind {
         Self::Message,
         Self::LastShiftEnds,
         Self::StandingFailed,
+        Self::LockedOut,
         Self::ServerMissing,
         Self::PaymentsStuck,
         Self::DiskFilling,
@@ -250,6 +253,7 @@ impl NeedKind {
             Self::Message => "Message to answer",
             Self::LastShiftEnds => "The last shift ends soon",
             Self::StandingFailed => "A standing delivery was not booked",
+            Self::LockedOut => "A partner is locked out of their account",
             Self::ServerMissing => "A server is missing",
             Self::PaymentsStuck => "Payments are stuck",
             Self::DiskFilling => "A disk is filling up",

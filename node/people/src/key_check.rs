@@ -75,7 +75,7 @@ fn finds_people(vault: &Vault, view: &CityView) -> anyhow::Result<bool> {
     for account in view.accounts().take(LOOKED_AT) {
         let account = account?;
         // A visitor's contact may have passed to another account too.
-        if !account.is_resident() || account.is_set_aside() {
+        if !account.is_resident() || account.is_unlisted() {
             continue;
         }
         if let Some(contact) = vault.open(account.id, &account.contact) {

@@ -2951,7 +2951,7 @@ export type Need = {
   since: Time;
   title: string;
 };
-export type NeedKind = "delivery_failed" | "pin_locked" | "courier_left" | "courier_silent" | "hand_over_stuck" | "courier_missing" | "kitchen_silent" | "order_late" | "message" | "last_shift_ends" | "standing_failed" | "server_missing" | "payments_stuck" | "disk_filling" | "backup_fails" | "backup_history" | "backup_proof" | "backup_missing" | "setup_incomplete" | "time_in_doubt" | "mail_fails" | "sms_fails" | "certificate_ends" | "server_warning" | "payment_difference" | "fraud_case" | "claim" | "failed_notice" | "hours_to_check" | "check_expires";
+export type NeedKind = "delivery_failed" | "pin_locked" | "courier_left" | "courier_silent" | "hand_over_stuck" | "courier_missing" | "kitchen_silent" | "order_late" | "message" | "last_shift_ends" | "standing_failed" | "locked_out" | "server_missing" | "payments_stuck" | "disk_filling" | "backup_fails" | "backup_history" | "backup_proof" | "backup_missing" | "setup_incomplete" | "time_in_doubt" | "mail_fails" | "sms_fails" | "certificate_ends" | "server_warning" | "payment_difference" | "fraud_case" | "claim" | "failed_notice" | "hours_to_check" | "check_expires";
 export type NewContactRequest = {
   code: string;
   contact: string;
@@ -3615,6 +3615,7 @@ export type PersonFound = {
   account_id: string;
   created_at: Time;
   home_city?: number | null;
+  is_returned?: boolean;
   is_set_aside?: boolean;
   name: string;
 };

@@ -7,7 +7,7 @@ import type { Me } from "../../src/core/schema.ts";
 import { type Part, refuse } from "./server.ts";
 
 const TOKEN_S = 600;
-const CODE = "123456";
+export const CODE = "123456";
 
 /**
  * Roles by the beginning of the email address. For example, `kitchen@marisol.example` works in a

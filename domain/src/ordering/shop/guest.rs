@@ -4,8 +4,9 @@
 //! erases it. So staff cannot put an order or a debt into anybody's real account.
 
 use super::{Agreement, OrderKind, OrderSource};
-use crate::account::erase::{erase, is_erasable};
+use crate::account::erase::erase_when_due;
 use crate::account::sign_up::create_account;
+use crate::account::visit::link::unlisted_login;
 use crate::account::{Account, SignUp, StaffRole};
 use crate::authority::{person, require_staff};
 use crate::deadline::{Deadline, Due};
@@ -17,14 +18,13 @@ use crate::limits::{DAILY_CALLS, DAILY_CALLS_OF_NUMBER, GUEST_KEPT_MS};
 use crate::order::case::OrderCase;
 use crate::order::place::{OrderRequest, open_order};
 use crate::order::{OrderContent, PlaceOrder};
-use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
+use crate::outcome::{Outcome, Stop, Write, repeated};
 use crate::payment::Method;
 use crate::rejection::Rejection;
 use crate::sealed::{Digest, KeyName, Sealed};
 use crate::time::DAY_MS;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
-use sha2::{Digest as _, Sha256};
 use std::sync::Arc;
 
 /// The recipient or caller of one order. Their phone number is in the order.
@@ -63,8 +63,7 @@ impl Guest {
         request: Digest,
     ) -> Result<Account, Stop> {
         let Self { key, name, contact } = self;
-        // Real logins are keyed hashes, so none leads here.
-        let login = Digest(Sha256::digest(account_id.0).into());
+        let login = unlisted_login(account_id);
         let (password, key) = (String::new(), Some(key));
         let wish =
             SignUp { account_id, login, contact, name, password, locale: None, request, key };
@@ -166,18 +165,5 @@ pub(crate) fn erase_guest(
     deadline: Deadline,
     id: AccountId,
 ) -> Result<Outcome, Stop> {
-    let mut changes = Changes::new(stamp);
-    let mut outcome = match city.account(id)?.filter(|it| it.is_anybody()) {
-        Some(account) if is_erasable(city, &account)? => erase(city, stamp, account)?,
-        Some(_) => {
-            changes.write(Write::Deadline(Deadline {
-                due_at: deadline.due_at.plus_ms(DAY_MS),
-                ..deadline
-            }));
-            changes.yes()
-        }
-        None => changes.yes(),
-    };
-    outcome.writes.push(Write::DropDeadline(deadline));
-    Ok(outcome)
+    Ok(erase_when_due(city, stamp, deadline, city.account(id)?, DAY_MS)?)
 }

@@ -13,6 +13,7 @@ use crate::Rule;
 use crate::authority::{is_operator, person};
 use crate::cold::hot_order;
 use crate::courier::online::end_shift;
+use crate::deadline::Deadline;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -94,6 +95,38 @@ pub(crate) fn erase(
     account: Arc<Account>,
 ) -> Result<Outcome, Unreadable> {
     erase_keeping(city, stamp, account, None)
+}
+
+/// Erases an account at its deadline. If it has a role or an open order, the deadline moves on by
+/// `retry_ms`.
+pub(crate) fn erase_when_due(
+    city: &impl View,
+    stamp: &Stamp,
+    deadline: Deadline,
+    account: Option<Arc<Account>>,
+    retry_ms: i64,
+) -> Result<Outcome, Unreadable> {
+    let mut changes = Changes::new(stamp);
+    let mut outcome = match account.filter(|it| it.is_anybody()) {
+        Some(account) if may_erase_unasked(city, stamp, &account)? => erase(city, stamp, account)?,
+        Some(_) => {
+            let due_at = deadline.due_at.plus_ms(retry_ms);
+            changes.write(Write::Deadline(Deadline { due_at, ..deadline }));
+            changes.yes()
+        }
+        None => changes.yes(),
+    };
+    outcome.writes.push(Write::DropDeadline(deadline));
+    Ok(outcome)
+}
+
+fn may_erase_unasked(
+    city: &impl View,
+    stamp: &Stamp,
+    account: &Account,
+) -> Result<bool, Unreadable> {
+    let is_needed = account.has_role() && stamp.level.has(Rule::ContactOwnersBeginAnew);
+    Ok(!is_needed && is_erasable(city, account)?)
 }
 
 /// Removes what an erasure below level 6 has left.

@@ -29,10 +29,21 @@ impl Account {
             || is_unconfirmed && self.operator.is_none() && level.has(Rule::ContactOwnersBeginAnew)
     }
 
+    /// Returns whether no contact leads to this account. That is also true of a caller's.
+    pub fn is_unlisted(&self) -> bool {
+        self.login == unlisted_login(self.id)
+    }
+
     /// Returns whether the owner of the contact has taken it from this account, so that nobody can
     /// log in to it.
     pub fn is_set_aside(&self) -> bool {
-        self.is_resident() && self.login == unlisted_login(self.id)
+        let had_login = self.taken_over || self.verified_at.is_some();
+        self.is_resident() && self.is_unlisted() && had_login
+    }
+
+    /// Returns whether the account was set aside for the one that [`super::successor_of`] names.
+    pub fn is_displaced(&self) -> bool {
+        self.taken_over && self.home.is_none() && self.is_set_aside()
     }
 
     /// Returns whether support may give this account a contact.

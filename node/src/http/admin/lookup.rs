@@ -76,8 +76,9 @@ impl PeopleQuery {
 
 /// Search accounts by name, e-mail address, phone number or id
 ///
-/// Some words of a name are enough. Case and accents are ignored. The audit chain records who
-/// searched and which accounts were shown; the search text is stored only as a hash.
+/// Some words of a name are enough. Case and accents are ignored. A contact also finds the account
+/// that was set aside for its owner. The audit chain records who searched and which accounts were
+/// shown; the search text is stored only as a hash.
 #[utoipa::path(get, path = "/accounts", tag = "admin",
     params(("q" = String, Query, description = "An e-mail address, phone number, name or id"),
         ("limit" = Option<u32>, Query,
@@ -107,7 +108,10 @@ pub(super) async fn find(
             let mut accounts = BTreeMap::new();
             for spelling in contact.spellings() {
                 let account = read.view.account_by_login(vault.lookup(spelling))?;
-                accounts.extend(account.map(|account| (account.id, account)));
+                let Some(account) = account else { continue };
+                let earlier = read.view.displaced_by(account.id)?;
+                accounts.extend(earlier.map(|earlier| (earlier.id, earlier)));
+                accounts.insert(account.id, account);
             }
             shown(&vault, accounts.into_values(), after)
         }
@@ -134,7 +138,8 @@ pub(super) async fn find(
         name,
         created_at: Time(account.created_at),
         home_city: account.home_city().map(|city| city.0),
-        is_set_aside: account.can_be_returned(),
+        is_set_aside: account.is_set_aside(),
+        is_returned: account.is_returned && !account.is_set_aside(),
     });
     let accounts = accounts.collect();
     Ok((done, axum::Json(shape::PeopleFound { accounts, next_cursor, has_more })))

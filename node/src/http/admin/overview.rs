@@ -94,6 +94,7 @@ async fn new_overview(parts: &AppState, reads: &Reads) -> ApiResult<(u64, Overvi
     let level = view.level()?.map_or(Level::ONE, |raised| raised.level);
     let desk = OverviewSource { view: &view, kitchens: &parts.kitchens, roster, level, now };
     let mut overview = desk.look(&couriers)?;
+    overview.needs.extend(super::staff_tasks::locked_out(parts, &view)?);
     overview.needs.extend(super::staff_tasks::tasks(parts, &view, &couriers)?);
     overview.needs.truncate(NEEDS);
     let is_large = overview.counts.open_orders >= SHARED_FROM;

@@ -1,10 +1,11 @@
-//! Tasks about hours that need a check, and about documents that expire.
+//! Tasks about partners: hours that need a check, documents that expire, and lost accounts.
 
 use super::overview::{NEEDS, bare};
 use crate::http::AppState;
 use crate::http::request::csv_table::CsvChunk;
 use crate::http::request::error::{ApiError, ApiResult};
 use api::overview::{AttentionItem, NeedKind};
+use domain::account::successor_of;
 use domain::calendar::LocalDate;
 use domain::city::DayStart;
 use domain::courier::Courier;
@@ -63,6 +64,29 @@ pub(super) fn tasks(
                 }
             });
         }
+    }
+    Ok(tasks)
+}
+
+/// Lists couriers and staff whose accounts were set aside. They cannot ask for them in their app.
+pub(super) fn locked_out(parts: &AppState, view: &CityView) -> ApiResult<Vec<AttentionItem>> {
+    let now = parts.clock.now();
+    let mut tasks = Vec::new();
+    for account in view.displaced_with_role(NEEDS)? {
+        if account.is_banned_at(now) {
+            continue;
+        }
+        let since = view.account(successor_of(account.id))?.map_or(now, |it| it.created_at);
+        let restaurant_id = account.staff.keys().next().copied();
+        let restaurant = restaurant_id.map(|id| view.restaurant(id)).transpose()?.flatten();
+        tasks.push(AttentionItem {
+            account_id: Some(account.id),
+            restaurant_id,
+            restaurant_name: restaurant.map(|it| it.profile.name.clone()),
+            courier_id: account.courier,
+            courier_name: account.courier.and_then(|_| parts.vault.open(account.id, &account.name)),
+            ..bare(NeedKind::LockedOut, since)
+        });
     }
     Ok(tasks)
 }

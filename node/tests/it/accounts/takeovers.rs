@@ -3,9 +3,11 @@
 use super::code_login::login_code;
 use crate::city::{TestCity, until};
 use crate::few_couriers::town::Town;
+use crate::http::Api;
 use crate::orders::after_order::charged;
 use crate::people::{TestPerson, person};
 use api::codes::Code;
+use domain::shop::Guest;
 use serde_json::{Value, json};
 
 /// Logs in with a code alone. `session` is a token that the request has.
@@ -18,6 +20,14 @@ async fn by_code(city: &TestCity, login: &str, session: Option<&TestPerson>) -> 
 
 async fn export(city: &TestCity, of: &TestPerson) -> Value {
     city.by(1, of).post("/v1/me/export", json!({})).await.ok(200)
+}
+
+/// Returns the ids of the accounts that operators find by a contact.
+async fn with_contact(desk: &Api, contact: &str) -> Vec<String> {
+    let path = format!("/v1/admin/accounts?q={}", contact.replace('+', "%2B"));
+    let found = desk.get(&path).await.ok(200);
+    let accounts = found["accounts"].as_array().unwrap().iter();
+    accounts.map(|it| it["account_id"].as_str().unwrap().to_owned()).collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -40,11 +50,18 @@ async fn owner_of_a_mistyped_contact_gets_an_empty_account_and_support_returns_t
     assert_eq!(city.by(1, &stranger).get(&order).await.code(), Code::OrderUnknown);
     let found = desk.get(&format!("/v1/admin/accounts?q={}", ana.account_id)).await.ok(200);
     assert_eq!(found["accounts"][0]["is_set_aside"], true);
+    let mut both = [ana.account_id.clone(), stranger.account_id.clone()];
+    both.sort();
+    assert_eq!(with_contact(&desk, &ana.login).await, both);
 
     let by_stranger = city.by(1, &stranger).post(&give_back, to(&ana.login)).await;
     assert_eq!(by_stranger.code(), Code::Forbidden);
     assert_eq!(desk.post(&give_back, to(&kitchen.staff.login)).await.code(), Code::ContactTaken);
     assert_eq!(desk.post(&give_back, to("mistyped-again@example.org")).await.status, 204);
+    let found = desk.get(&format!("/v1/admin/accounts?q={}", ana.account_id)).await.ok(200);
+    assert_eq!(found["accounts"][0]["is_returned"], true);
+    assert_eq!(found["accounts"][0]["is_set_aside"], Value::Null);
+    assert_eq!(with_contact(&desk, &ana.login).await, [stranger.account_id.as_str()]);
     assert_eq!(desk.post(&give_back, to("+34611222333")).await.status, 204);
     let back = by_code(&city, "+34611222333", None).await;
     assert_eq!(desk.post(&give_back, to("late@example.org")).await.code(), Code::FieldInvalid);
@@ -79,6 +96,54 @@ async fn first_code_keeps_the_account_only_with_a_session_of_that_account() {
     assert_eq!(by_code(&city, &ana.login, Some(&ana)).await.account_id, ana.account_id);
     let other = city.somebody().await;
     assert_ne!(by_code(&city, &bea.login, Some(&other)).await.account_id, bea.account_id);
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn partner_who_is_locked_out_is_a_task_until_the_account_is_returned() {
+    let city = TestCity::start().await;
+    let founder = city.founder().await;
+    let desk = city.by(1, &founder);
+    let kitchen = city.kitchen(&founder, "Casa").await;
+    let courier = city.courier(&founder).await.person;
+    let customer = city.somebody().await;
+    let tasks = async || {
+        let overview = desk.get("/v1/admin/overview").await.ok(200);
+        let needs = overview["needs"].as_array().unwrap().iter();
+        needs.filter(|it| it["kind"] == "locked_out").cloned().collect::<Vec<_>>()
+    };
+    assert!(tasks().await.is_empty());
+    city.confirmed(&customer, "a password that is new").await;
+    assert!(tasks().await.is_empty(), "customers ask support by themselves");
+
+    for (partner, name) in [(&kitchen.staff, "restaurant_name"), (&courier, "courier_name")] {
+        city.confirmed(partner, "a password that is new").await;
+        let [task] = tasks().await.try_into().unwrap();
+        assert_eq!(task["account_id"], partner.account_id);
+        assert!(task[name].is_string(), "{task}");
+        let give_back = format!("/v1/admin/accounts/{}/return", partner.account_id);
+        let body = json!({"contact": partner.login, "reason": "called back"});
+        assert_eq!(desk.post(&give_back, body).await.status, 204);
+        assert!(tasks().await.is_empty());
+    }
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn account_of_a_caller_is_not_set_aside_and_cannot_be_given_to_anybody() {
+    let city = TestCity::start().await;
+    let founder = city.founder().await;
+    let desk = city.by(1, &founder);
+    let kitchen = city.kitchen(&founder, "Casa").await;
+    let path = format!("/v1/restaurant/{}/phone-orders", kitchen.id);
+    let order = desk.post(&path, crate::shops::call(&kitchen.ramen, json!({}))).await.ok(201);
+    let caller = Guest::id(order["order_id"].as_str().unwrap().parse().unwrap());
+    let found = desk.get(&format!("/v1/admin/accounts?q={caller}")).await.ok(200);
+    assert_eq!(found["accounts"][0]["account_id"], caller.to_string());
+    assert_eq!(found["accounts"][0]["is_set_aside"], Value::Null);
+    let body = json!({"contact": "+34611222333", "reason": "says that it is theirs"});
+    let answer = desk.post(&format!("/v1/admin/accounts/{caller}/return"), body).await;
+    assert_eq!(answer.code(), Code::FieldInvalid);
     city.end().await;
 }
 

@@ -3,11 +3,12 @@
 //!
 //! - staff of a restaurant: kind, restaurant id, account id
 //! - operators: kind, padding to the length of an id, account id
+//! - displaced accounts: kind, whether it has a role, id of its successor -> account id
 
 use crate::column::{Column, KeyKind};
 use crate::record::{IndexRow, Record, ban};
 use crate::row::{KeyReader, RowKey};
-use domain::account::Account;
+use domain::account::{Account, successor_of};
 use domain::ids::{AccountId, RestaurantId};
 use domain::moderation::BanSubject;
 use domain::sealed::Digest;
@@ -23,6 +24,11 @@ pub(crate) fn login_row(login: Digest) -> RowKey {
 /// Returns the start of the keys of a restaurant's staff.
 pub(crate) fn staff_of(id: RestaurantId) -> RowKey {
     RowKey::new(KeyKind::StaffOfRestaurant).bytes(&id.0)
+}
+
+/// Returns the start of the keys of displaced accounts with a role, or of those without one.
+pub(crate) fn displaced(has_role: bool) -> RowKey {
+    RowKey::new(KeyKind::DisplacedAccount).byte(has_role.into())
 }
 
 /// Returns the account id at the end of a key in a list of staff or operators.
@@ -48,6 +54,11 @@ impl Record for Account {
         for restaurant_id in self.staff.keys() {
             let row = staff_of(*restaurant_id).bytes(&self.id.0);
             into.push(IndexRow::new(Column::Index, row));
+        }
+        if self.is_displaced() {
+            let row = displaced(self.has_role()).bytes(&successor_of(self.id).0);
+            let value = RowKey::empty().bytes(&self.id.0);
+            into.push(IndexRow { column: Column::Index, row, value });
         }
         let subject = BanSubject::Account(self.id);
         into.extend(self.ban.as_ref().map(|it| ban::lead(subject, it)));

@@ -135,7 +135,7 @@ const Leave = ({ onClose }: { onClose: () => void }) => {
         <Icon name="alert" /> {t("leave_what")} {hasCities() && visitText("in_all_cities")}
       </p>
       <p>{t("leave_loses")}</p>
-      <ul class="soft small">
+      <ul class="stack soft small">
         <li>{t("leave_books")}</li>
         <li>{t("leave_stars")}</li>
         <li>{t("leave_debts")}</li>

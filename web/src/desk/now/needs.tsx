@@ -38,12 +38,14 @@ export const placeOf = ({
   advice,
   restaurant_id,
   courier_id,
+  account_id,
   date: day,
 }: Need): string => {
   if (kind === "failed_notice") return pages.to("queue", { part: "messages" });
   if (kind.startsWith("payment")) return pages.to("queue", { part: "unsettled" });
   if (kind === "last_shift_ends") return pages.to("hours", {}, { next: "12" });
   if (kind === "hours_to_check") return pages.to("worked", {}, { day: day ?? "" });
+  if (kind === "locked_out") return pages.to("person", { id: account_id ?? "" });
   if (kind === "setup_incomplete" || kind === "backup_missing") return openingPage();
   if (kind.startsWith("backup_")) return openingPage("backup");
   if (kind === "mail_fails" || kind === "sms_fails") return openingPage("channels");
@@ -69,7 +71,7 @@ export const Needs = ({ needs, at }: { needs: Need[]; at: number }) => (
       <ul class="rows card" onKeyDown={step}>
         {needs.map((need) => (
           <One
-            key={`${need.kind}${need.order_id ?? need.restaurant_id}${need.notice_id}${need.courier_id}${need.date}${need.date && need.detail}`}
+            key={`${need.kind}${need.order_id ?? need.restaurant_id}${need.notice_id}${need.account_id ?? need.courier_id}${need.date}${need.date && need.detail}`}
             need={need}
             at={at}
           />

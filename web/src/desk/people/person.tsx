@@ -70,7 +70,7 @@ const PersonView = ({ id, of }: { id: string; of: PersonFound }) => {
   const owed = tab.all?.[0];
   return (
     <div class="stack apart">
-      {of.is_set_aside && <SetAside id={id} />}
+      {(of.is_set_aside || of.is_returned) && <SetAside of={of} />}
       <section class="card side wrap top">
         <Facts
           of={[

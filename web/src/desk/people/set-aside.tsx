@@ -1,7 +1,8 @@
-/** Notice about an account that nobody can log in to, and the dialog that returns it. */
+/** Notice about an account that was set aside, and the dialog that returns it. */
 
 import { useSignal } from "@preact/signals";
 import { call } from "../../core/api/nodes.ts";
+import type { PersonFound } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { t as cityText } from "../../core/texts/desk-cities/index.ts";
 import { Button } from "../../ui/forms/button.tsx";
@@ -10,25 +11,27 @@ import { Deed, Reason } from "../parts/deed.tsx";
 import { openOver } from "../parts/over.ts";
 import { mayJudge } from "../rights.ts";
 
-export const SetAside = ({ id }: { id: string }) => {
-  const isReturned = useSignal(false);
+export const SetAside = ({ of }: { of: PersonFound }) => {
+  const id = of.account_id;
+  const wasReturnedHere = useSignal(false);
   const onDone = () => {
-    isReturned.value = true;
+    wasReturnedHere.value = true;
   };
-  if (isReturned.value) return null;
+  const isReturned = of.is_returned || wasReturnedHere.value;
+  const title = cityText(isReturned ? "correct_contact" : "return_account");
   return (
     <section class="card side wrap">
-      <p class="grow">{cityText("set_aside")}</p>
+      <p class="grow">{cityText(isReturned ? "returned" : "set_aside")}</p>
       {mayJudge("support", { account_id: id }) && (
-        <Button onPress={() => openOver(<ReturnDeed id={id} onDone={onDone} />)}>
-          {cityText("return_account")}
+        <Button onPress={() => openOver(<ReturnDeed id={id} title={title} onDone={onDone} />)}>
+          {title}
         </Button>
       )}
     </section>
   );
 };
 
-const ReturnDeed = ({ id, onDone }: { id: string; onDone: () => void }) => {
+const ReturnDeed = ({ id, title, onDone }: { id: string; title: string; onDone: () => void }) => {
   const contact = useText();
   const reason = useText();
   const send = async () => {
@@ -36,7 +39,6 @@ const ReturnDeed = ({ id, onDone }: { id: string; onDone: () => void }) => {
     await call("POST /v1/admin/accounts/{id}/return", { path: { id }, body });
     onDone();
   };
-  const title = cityText("return_account");
   return (
     <Deed
       title={title}

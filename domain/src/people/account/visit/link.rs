@@ -1,7 +1,7 @@
 //! Separates the owner of a contact from a stranger who has signed up with it.
 
 use crate::Rule;
-use crate::account::erase::{erase, is_erasable};
+use crate::account::erase::erase_when_due;
 use crate::account::erased_contact::pass_tab;
 use crate::account::sign_up::{check, new_account};
 use crate::account::takeover::clear_account;
@@ -100,7 +100,7 @@ pub fn successor_of(account_id: AccountId) -> AccountId {
     AccountId::derive(account_id.city(), &[b"owner", &account_id.0])
 }
 
-/// Login of an account that cannot be found by its contact, because another account has that.
+/// Login of an account that no contact leads to. Real logins are keyed hashes, so none equals it.
 pub(crate) fn unlisted_login(account_id: AccountId) -> Digest {
     Digest(Sha256::digest(account_id.0).into())
 }
@@ -133,20 +133,8 @@ pub(crate) fn erase_set_aside(
     deadline: Deadline,
     id: AccountId,
 ) -> Result<Outcome, Stop> {
-    let mut changes = Changes::new(stamp);
-    let mut outcome = match city.account(id)?.filter(|it| it.is_anybody() && it.is_set_aside()) {
-        Some(account) if !account.has_role() && is_erasable(city, &account)? => {
-            erase(city, stamp, account)?
-        }
-        Some(_) => {
-            let due_at = deadline.due_at.plus_ms(SET_ASIDE_MS);
-            changes.write(Write::Deadline(Deadline { due_at, ..deadline }));
-            changes.yes()
-        }
-        None => changes.yes(),
-    };
-    outcome.writes.push(Write::DropDeadline(deadline));
-    Ok(outcome)
+    let account = city.account(id)?.filter(|it| it.is_set_aside());
+    Ok(erase_when_due(city, stamp, deadline, account, SET_ASIDE_MS)?)
 }
 
 /// Ends the link to an unverified home with all sessions, after a code has proven the contact here.

@@ -93,7 +93,8 @@ impl Account {
         self.home.as_ref().is_none_or(|home| home.linked)
     }
 
-    pub(crate) fn has_role(&self) -> bool {
+    /// Returns whether the account is that of an operator, a courier or a restaurant's staff.
+    pub fn has_role(&self) -> bool {
         self.operator.is_some() || self.courier.is_some() || !self.staff.is_empty()
     }
 }

@@ -27,6 +27,9 @@ export const de: Translation<typeof en> = {
     "Danach öffnet ein Passwort oder Code allein dieses Konto. Prüfen Sie zuerst, wer fragt, etwa durch einen Rückruf.",
   set_aside:
     "Niemand kann sich bei diesem Konto anmelden. Sein Kontakt hat einen Code erhalten, der ohne das Passwort benutzt wurde.",
+  returned:
+    "Dieses Konto wurde zurückgegeben. Bis zur ersten Anmeldung lässt sich sein Kontakt noch korrigieren.",
+  correct_contact: "Kontakt korrigieren",
   return_account: "Konto zurückgeben",
   return_account_what:
     "Wer diesen Kontakt hat, erhält das Konto mit seinen Bestellungen und meldet sich mit Code an. Prüfen Sie zuerst, wer fragt, etwa anhand der Adresse und der letzten Bestellung.",

@@ -23,6 +23,8 @@ export const en = {
     "A password or code alone then opens this account. First make sure who is asking, for example by calling back.",
   set_aside:
     "Nobody can log in to this account. Its contact received a code, which was used without the password.",
+  returned: "This account was returned. Until somebody logs in, you can still correct its contact.",
+  correct_contact: "Correct the contact",
   return_account: "Return the account",
   return_account_what:
     "Whoever has this contact then gets the account with its orders, and logs in by code. First make sure who is asking, for example by the address and the last order.",

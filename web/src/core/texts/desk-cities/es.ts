@@ -26,6 +26,9 @@ export const es: Translation<typeof en> = {
     "Después bastará una contraseña o un código para entrar. Comprueba antes quién lo pide, por ejemplo con una llamada.",
   set_aside:
     "Nadie puede entrar en esta cuenta. Su contacto recibió un código, que se usó sin la contraseña.",
+  returned:
+    "Esta cuenta se ha devuelto. Hasta que alguien entre, aún se puede corregir su contacto.",
+  correct_contact: "Corregir el contacto",
   return_account: "Devolver la cuenta",
   return_account_what:
     "Quien tenga este contacto recibe la cuenta con sus pedidos y entra con un código. Comprueba antes quién lo pide, por ejemplo con la dirección y el último pedido.",

@@ -27,6 +27,9 @@ export const fr: Translation<typeof en> = {
     "Un mot de passe ou un code suffira ensuite. Vérifiez d’abord qui le demande, par exemple en rappelant.",
   set_aside:
     "Personne ne peut se connecter à ce compte. Son contact a reçu un code, utilisé sans le mot de passe.",
+  returned:
+    "Ce compte a été rendu. Jusqu’à la première connexion, son contact peut encore être corrigé.",
+  correct_contact: "Corriger le contact",
   return_account: "Rendre le compte",
   return_account_what:
     "Le titulaire de ce contact reçoit le compte avec ses commandes et se connecte par code. Vérifiez d’abord qui le demande, par exemple avec l’adresse et la dernière commande.",

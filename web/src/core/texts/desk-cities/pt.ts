@@ -26,6 +26,8 @@ export const pt: Translation<typeof en> = {
     "Depois basta uma palavra-passe ou um código para entrar. Confirme primeiro quem o pede, por exemplo com uma chamada.",
   set_aside:
     "Ninguém pode entrar nesta conta. O seu contacto recebeu um código, que foi usado sem a palavra-passe.",
+  returned: "Esta conta foi devolvida. Até alguém entrar, ainda é possível corrigir o contacto.",
+  correct_contact: "Corrigir o contacto",
   return_account: "Devolver a conta",
   return_account_what:
     "Quem tiver este contacto recebe a conta com as encomendas e entra com um código. Confirme primeiro quem o pede, por exemplo pela morada e pela última encomenda.",

@@ -221,6 +221,7 @@ export const de: Translation<typeof en> = {
   then_absent: "Der Kurier bringt das Essen zurück, und der Kunde zahlt.",
   order_voucher_given: "Gutschein gegeben",
   closed_blocked: "gesperrt oder verborgen",
+  need_locked_out: "Ein Partner ist aus seinem Konto ausgesperrt",
   need_standing_failed: "Eine feste Lieferung wurde nicht gebucht",
   cause_credit: "Kreditrahmen ausgeschöpft",
   cause_paused: "Lieferungen pausiert",

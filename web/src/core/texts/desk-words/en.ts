@@ -231,6 +231,7 @@ export const en = {
   then_absent: "The courier takes the food back, and the customer pays.",
   order_voucher_given: "Voucher given",
   closed_blocked: "banned or hidden",
+  need_locked_out: "A partner is locked out of their account",
   need_standing_failed: "A standing delivery was not booked",
   cause_credit: "credit used up",
   cause_paused: "deliveries paused",

@@ -221,6 +221,7 @@ export const es: Translation<typeof en> = {
   then_absent: "El repartidor devuelve la comida y el cliente paga.",
   order_voucher_given: "Vale entregado",
   closed_blocked: "vetado u oculto",
+  need_locked_out: "Un colaborador no puede entrar en su cuenta",
   need_standing_failed: "Una entrega fija no se ha reservado",
   cause_credit: "crédito agotado",
   cause_paused: "entregas en pausa",

@@ -222,6 +222,7 @@ export const fr: Translation<typeof en> = {
   then_absent: "Le livreur rapporte le repas, et le client paie.",
   order_voucher_given: "Bon offert",
   closed_blocked: "exclu ou masqué",
+  need_locked_out: "Un partenaire n’a plus accès à son compte",
   need_standing_failed: "Une livraison régulière n’est pas réservée",
   cause_credit: "crédit épuisé",
   cause_paused: "livraisons suspendues",

@@ -221,6 +221,7 @@ export const pt: Translation<typeof en> = {
   then_absent: "O estafeta devolve a comida e o cliente paga.",
   order_voucher_given: "Vale oferecido",
   closed_blocked: "banido ou oculto",
+  need_locked_out: "Um parceiro não consegue entrar na sua conta",
   need_standing_failed: "Uma entrega fixa não foi reservada",
   cause_credit: "crédito esgotado",
   cause_paused: "entregas suspensas",
