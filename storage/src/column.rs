@@ -220,7 +220,8 @@ pub(crate) enum KeyKind {
     FundsOfHolder = 160,
     HoursToCheck = 165,
     CheckByExpiry = 166,
-    DisplacedAccount = 169,
+    LostLogin = 169,
+    LockedOutPartners = 170,
     // queues
     Deadline = 80,
     Work = 81,

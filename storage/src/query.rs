@@ -375,25 +375,22 @@ impl CityView {
         }
     }
 
-    /// Returns the account that had to give its contact to this one, until it is returned.
-    pub fn displaced_by(&self, successor: AccountId) -> Result<Option<Arc<Account>>, Error> {
-        for has_role in [false, true] {
-            let row = record::displaced(has_role).bytes(&successor.0);
-            if let Some(id) = self.get(Column::Index, row.as_ref())? {
-                return self.record::<Account>(account_id(&id)?);
-            }
-        }
-        Ok(None)
+    /// Returns up to a page of the accounts that are set aside and had this login.
+    pub fn set_aside_accounts(&self, login: Digest) -> Result<Vec<Arc<Account>>, Error> {
+        self.listed_accounts(record::account::losers_of(login)).take(PAGE).collect()
     }
 
-    /// Returns up to `most` displaced accounts of couriers and of restaurants' staff.
-    pub fn displaced_with_role(&self, most: usize) -> Result<Vec<Arc<Account>>, Error> {
-        let list = record::displaced(true);
-        let mut found = Vec::new();
-        for row in self.rows(Column::Index, list, list.behind()).take(most) {
-            found.extend(self.record::<Account>(account_id(&row?.1)?)?);
-        }
-        Ok(found)
+    /// Returns the accounts of couriers and of restaurants' staff that are set aside.
+    pub fn locked_out_partners(&self) -> impl Iterator<Item = Result<Arc<Account>, Error>> {
+        self.listed_accounts(record::account::locked_out())
+    }
+
+    fn listed_accounts(&self, list: RowKey) -> impl Iterator<Item = Result<Arc<Account>, Error>> {
+        self.rows(Column::Index, list, list.behind()).map(|row| {
+            let (key, _) = row?;
+            let id = record::account::person(&key).ok_or_else(|| corrupt_row(&key))?;
+            self.record::<Account>(id)?.ok_or_else(|| corrupt_row(&key))
+        })
     }
 }
 

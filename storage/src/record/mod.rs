@@ -40,7 +40,7 @@ use serde::{Serialize, de::DeserializeOwned};
 use std::fmt::Debug;
 use std::hash::Hash;
 
-pub(crate) use account::{ACCOUNTS, displaced, login_row};
+pub(crate) use account::{ACCOUNTS, login_row};
 pub(crate) use courier::COURIERS;
 pub(crate) use restaurant::RESTAURANTS;
 

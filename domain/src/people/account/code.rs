@@ -399,7 +399,7 @@ fn redeem_code(
     }
     end_unproven_link(city, &mut changes, &mut account)?;
     account.verified_at = account.verified_at.or(Some(stamp.at));
-    account.is_returned = false;
+    account.lost_login = None;
     account.revision = stamp.index;
     open(city, &mut changes, &account, opening)?;
     changes.write(Write::Account(Arc::new(account)));

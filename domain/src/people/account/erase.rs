@@ -97,8 +97,8 @@ pub(crate) fn erase(
     erase_keeping(city, stamp, account, None)
 }
 
-/// Erases an account at its deadline. If it has a role or an open order, the deadline moves on by
-/// `retry_ms`.
+/// Erases an account at its deadline. For an open order or a partner who is locked out, the
+/// deadline moves on by `retry_ms`.
 pub(crate) fn erase_when_due(
     city: &impl View,
     stamp: &Stamp,
@@ -108,7 +108,9 @@ pub(crate) fn erase_when_due(
 ) -> Result<Outcome, Unreadable> {
     let mut changes = Changes::new(stamp);
     let mut outcome = match account.filter(|it| it.is_anybody()) {
-        Some(account) if may_erase_unasked(city, stamp, &account)? => erase(city, stamp, account)?,
+        Some(account) if !account.is_locked_out_partner() && is_erasable(city, &account)? => {
+            erase(city, stamp, account)?
+        }
         Some(_) => {
             let due_at = deadline.due_at.plus_ms(retry_ms);
             changes.write(Write::Deadline(Deadline { due_at, ..deadline }));
@@ -118,15 +120,6 @@ pub(crate) fn erase_when_due(
     };
     outcome.writes.push(Write::DropDeadline(deadline));
     Ok(outcome)
-}
-
-fn may_erase_unasked(
-    city: &impl View,
-    stamp: &Stamp,
-    account: &Account,
-) -> Result<bool, Unreadable> {
-    let is_needed = account.has_role() && stamp.level.has(Rule::ContactOwnersBeginAnew);
-    Ok(!is_needed && is_erasable(city, account)?)
 }
 
 /// Removes what an erasure below level 6 has left.
@@ -278,6 +271,7 @@ fn without_personal_data(stamp: &Stamp, account: Account) -> Account {
         food_filter: None,
         second_factor: None,
         second_contact: None,
+        lost_login: None,
         password: String::new(),
         locale: None,
         request: NO_REQUEST,

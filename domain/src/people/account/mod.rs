@@ -47,6 +47,7 @@ pub use show_contact::ShowContact;
 pub use sign_up::SignUp;
 pub use staff::GrantStaff;
 pub use tab::{ClearDebt, DebtSettlement, Tab};
+pub use takeover::LostLogin;
 pub use team::{Appointment, Team, recently_removed};
 pub use unverified::{UnverifiedLimit, is_to_be_sent};
 pub use visit::link::successor_of;
@@ -129,9 +130,9 @@ pub struct Account {
     /// True if the contact was confirmed by somebody who did not give the password.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub taken_over: bool,
-    /// True from a return by support until the next login. Meanwhile the contact can be corrected.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub is_returned: bool,
+    /// Set when the account is set aside, until the next login. So long, support can return it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub lost_login: Option<Box<LostLogin>>,
     /// `None` if the person has never been asked for a second factor here.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub second_factor: Option<Box<SecondFactor>>,

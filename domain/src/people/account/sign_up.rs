@@ -115,7 +115,7 @@ pub(crate) fn new_account(stamp: &Stamp, wish: SignUp) -> Account {
         revision: stamp.index,
         unasked: Default::default(),
         taken_over: false,
-        is_returned: false,
+        lost_login: None,
         second_factor: None,
         second_contact: None,
         contacts_index: None,

@@ -13,12 +13,22 @@ use crate::key::KeyOwner;
 use crate::ledger::Payee;
 use crate::outcome::{Changes, Write};
 use crate::payout::account::drop_accounts_of;
+use crate::sealed::Digest;
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
 use crate::webhook::WebhookOwner;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::sync::Arc;
+
+/// Login that an account has lost to another one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LostLogin {
+    /// Keyed hash of the contact.
+    pub login: Digest,
+    pub at: Timestamp,
+}
 
 impl Account {
     /// Returns whether a first code without the password must not open this account, since it may
@@ -34,21 +44,20 @@ impl Account {
         self.login == unlisted_login(self.id)
     }
 
-    /// Returns whether the owner of the contact has taken it from this account, so that nobody can
-    /// log in to it.
+    /// Returns whether another account has taken the contact of this one, so that nobody can log in
+    /// to it.
     pub fn is_set_aside(&self) -> bool {
-        let had_login = self.taken_over || self.verified_at.is_some();
-        self.is_resident() && self.is_unlisted() && had_login
+        self.lost_login.is_some() && self.is_unlisted()
     }
 
-    /// Returns whether the account was set aside for the one that [`super::successor_of`] names.
-    pub fn is_displaced(&self) -> bool {
-        self.taken_over && self.home.is_none() && self.is_set_aside()
+    /// Returns whether the account is set aside although it has a role.
+    pub fn is_locked_out_partner(&self) -> bool {
+        self.is_set_aside() && self.has_role()
     }
 
-    /// Returns whether support may give this account a contact.
-    pub fn can_be_returned(&self) -> bool {
-        self.is_set_aside() || self.is_returned
+    /// Returns whether support has returned the account, and nobody has logged in since.
+    pub fn is_returned(&self) -> bool {
+        self.lost_login.is_some() && !self.is_unlisted()
     }
 
     /// Returns whether something that the account made at this time may be a stranger's. A takeover

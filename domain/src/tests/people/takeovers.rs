@@ -3,7 +3,7 @@
 use crate::account::security::{OwnContact, ReturnAccount, SecurityCommand};
 use crate::account::visit::link::unlisted_login;
 use crate::account::{
-    AttemptCommand, CodeAction, CodePurpose, SendCode, Tab, UseCode, successor_of,
+    AttemptCommand, CodeAction, CodePurpose, LostLogin, SendCode, Tab, UseCode, successor_of,
 };
 use crate::books::BooksCommand;
 use crate::ids::SessionId;
@@ -109,8 +109,9 @@ fn return_to_another_contact_frees_the_successor_of_debt_and_coupons() {
     let mut script = Script::new();
     script.run("10:00 signup ana");
     let account_id = script.account_id("ana");
-    let ana = script.city.accounts.get_mut(&account_id).unwrap();
-    Arc::make_mut(ana).login = unlisted_login(account_id);
+    let ana = Arc::make_mut(script.city.accounts.get_mut(&account_id).unwrap());
+    ana.lost_login = Some(Box::new(LostLogin { login: ana.login, at: ana.created_at }));
+    ana.login = unlisted_login(account_id);
     let successor = successor_of(account_id);
     let tab = Tab {
         account_id: successor,

@@ -193,7 +193,7 @@ pub fn signed_up(writer: &storage::Writer, number: u64, id: AccountId, name: Sea
         revision: number,
         unasked: Default::default(),
         taken_over: false,
-        is_returned: false,
+        lost_login: None,
         second_factor: None,
         second_contact: None,
         contacts_index: None,

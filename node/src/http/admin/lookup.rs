@@ -107,11 +107,10 @@ pub(super) async fn find(
             // contact.
             let mut accounts = BTreeMap::new();
             for spelling in contact.spellings() {
-                let account = read.view.account_by_login(vault.lookup(spelling))?;
-                let Some(account) = account else { continue };
-                let earlier = read.view.displaced_by(account.id)?;
-                accounts.extend(earlier.map(|earlier| (earlier.id, earlier)));
-                accounts.insert(account.id, account);
+                let login = vault.lookup(spelling);
+                let holder = read.view.account_by_login(login)?;
+                let all = read.view.set_aside_accounts(login)?.into_iter().chain(holder);
+                accounts.extend(all.map(|account| (account.id, account)));
             }
             shown(&vault, accounts.into_values(), after)
         }
@@ -139,7 +138,7 @@ pub(super) async fn find(
         created_at: Time(account.created_at),
         home_city: account.home_city().map(|city| city.0),
         is_set_aside: account.is_set_aside(),
-        is_returned: account.is_returned && !account.is_set_aside(),
+        is_returned: account.is_returned(),
     });
     let accounts = accounts.collect();
     Ok((done, axum::Json(shape::PeopleFound { accounts, next_cursor, has_more })))

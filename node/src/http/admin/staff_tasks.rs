@@ -5,7 +5,6 @@ use crate::http::AppState;
 use crate::http::request::csv_table::CsvChunk;
 use crate::http::request::error::{ApiError, ApiResult};
 use api::overview::{AttentionItem, NeedKind};
-use domain::account::successor_of;
 use domain::calendar::LocalDate;
 use domain::city::DayStart;
 use domain::courier::Courier;
@@ -68,25 +67,34 @@ pub(super) fn tasks(
     Ok(tasks)
 }
 
-/// Lists couriers and staff whose accounts were set aside. They cannot ask for them in their app.
+/// Lists working couriers and staff whose accounts were set aside. Their apps no longer know them.
 pub(super) fn locked_out(parts: &AppState, view: &CityView) -> ApiResult<Vec<AttentionItem>> {
     let now = parts.clock.now();
     let mut tasks = Vec::new();
-    for account in view.displaced_with_role(NEEDS)? {
-        if account.is_banned_at(now) {
+    for account in view.locked_out_partners() {
+        let account = account?;
+        let courier = account.courier.map(|id| view.courier(id)).transpose()?.flatten();
+        let courier = courier.filter(|it| it.approved && it.ban.is_none());
+        let mut restaurant = None;
+        for id in account.staff.keys() {
+            let working = view.restaurant(*id)?.filter(|it| it.approved && it.ban.is_none());
+            restaurant = restaurant.or(working);
+        }
+        if account.is_banned_at(now) || (courier.is_none() && restaurant.is_none()) {
             continue;
         }
-        let since = view.account(successor_of(account.id))?.map_or(now, |it| it.created_at);
-        let restaurant_id = account.staff.keys().next().copied();
-        let restaurant = restaurant_id.map(|id| view.restaurant(id)).transpose()?.flatten();
+        let since = account.lost_login.as_ref().map_or(now, |lost| lost.at);
         tasks.push(AttentionItem {
             account_id: Some(account.id),
-            restaurant_id,
+            restaurant_id: restaurant.as_ref().map(|it| it.id),
             restaurant_name: restaurant.map(|it| it.profile.name.clone()),
-            courier_id: account.courier,
-            courier_name: account.courier.and_then(|_| parts.vault.open(account.id, &account.name)),
+            courier_id: courier.as_ref().map(|it| it.id),
+            courier_name: courier.and_then(|_| parts.vault.open(account.id, &account.name)),
             ..bare(NeedKind::LockedOut, since)
         });
+        if tasks.len() == NEEDS {
+            break;
+        }
     }
     Ok(tasks)
 }

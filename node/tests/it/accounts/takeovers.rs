@@ -126,7 +126,58 @@ async fn partner_who_is_locked_out_is_a_task_until_the_account_is_returned() {
         assert_eq!(desk.post(&give_back, body).await.status, 204);
         assert!(tasks().await.is_empty());
     }
+
+    let banned = city.courier(&founder).await;
+    city.confirmed(&banned.person, "a password that is new").await;
+    assert_eq!(tasks().await.len(), 1);
+    let ban = json!({"courier_id": banned.courier_id, "reason": "threats"});
+    desk.post("/v1/admin/bans", ban).await.ok(200);
+    assert!(tasks().await.is_empty());
     city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn contact_finds_each_account_that_has_lost_it_whatever_becomes_of_the_new_one() {
+    let city = TestCity::start().await;
+    let founder = city.founder().await;
+    let desk = city.by(1, &founder);
+    let [ana, bea] = [city.somebody().await, city.somebody().await];
+    let new = city.confirmed(&ana, "a password that is new").await;
+    let erase = format!("/v1/admin/people/{}/erase", new.account_id);
+    desk.post(&erase, json!({"reason": "asked by mail"})).await.ok(200);
+    assert_eq!(with_contact(&desk, &ana.login).await, [ana.account_id.as_str()]);
+
+    let new = city.confirmed(&bea, "a password that is new").await;
+    let give_back = format!("/v1/admin/accounts/{}/return", bea.account_id);
+    for contact in [bea.login.as_str(), "corrected@example.org"] {
+        let body = json!({"contact": contact, "reason": "called back"});
+        assert_eq!(desk.post(&give_back, body).await.status, 204);
+    }
+    assert_eq!(with_contact(&desk, &bea.login).await, [new.account_id.as_str()]);
+    city.end().await;
+}
+
+#[test]
+fn caller_is_erased_although_an_owner_has_added_them_to_the_staff() {
+    Town::play(async |town| {
+        let shop = format!("/v1/restaurant/{}", town.kitchen.id);
+        let desk = town.city.by(1, &town.founder);
+        let call = crate::shops::call(&town.kitchen.ramen, json!({}));
+        let order = desk.post(&format!("{shop}/phone-orders"), call).await.ok(201);
+        let order_id = order["order_id"].as_str().unwrap();
+        let caller = Guest::id(order_id.parse().unwrap());
+        let staff = json!({"account_id": caller, "role": "kitchen"});
+        desk.post(&format!("{shop}/staff"), staff).await.ok(200);
+        let reason = json!({"reason": "duplicate"});
+        desk.post(&format!("/v1/order/{order_id}/cancel"), reason).await.ok(200);
+        town.step(31 * 24 * 3_600).await;
+        let desk = town.city.by(1, &town.city.founder().await);
+        let is_gone = async || {
+            let found = desk.get(&format!("/v1/admin/accounts?q={caller}")).await.ok(200);
+            (found["accounts"] == json!([])).then_some(())
+        };
+        until("the caller is erased", is_gone).await;
+    });
 }
 
 #[tokio::test(flavor = "multi_thread")]

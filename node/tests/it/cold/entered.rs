@@ -173,7 +173,7 @@ async fn entered_places_are_guarded_pruned_and_only_read_by_a_restored_city_unti
         fdnode(shop.city.config(1), &["backup", command]).unwrap();
     }
     let other_key = tempfile::NamedTempFile::new().unwrap();
-    std::fs::write(&other_key, "A".repeat(43) + "=").unwrap();
+    std::fs::write(&other_key, "B".repeat(42) + "A=").unwrap();
     let mut mistaken = shop.city.config(1).clone();
     mistaken.secrets.city_key = cluster_config::KeySource::File(other_key.path().to_owned());
     let refused = fdnode(&mistaken, &["backup", "drill"]).unwrap_err();

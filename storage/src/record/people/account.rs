@@ -3,12 +3,13 @@
 //!
 //! - staff of a restaurant: kind, restaurant id, account id
 //! - operators: kind, padding to the length of an id, account id
-//! - displaced accounts: kind, whether it has a role, id of its successor -> account id
+//! - accounts that are set aside: kind, first half of the lost login, account id
+//! - those of them with a role: kind, padding to the length of an id, account id
 
 use crate::column::{Column, KeyKind};
 use crate::record::{IndexRow, Record, ban};
 use crate::row::{KeyReader, RowKey};
-use domain::account::{Account, successor_of};
+use domain::account::Account;
 use domain::ids::{AccountId, RestaurantId};
 use domain::moderation::BanSubject;
 use domain::sealed::Digest;
@@ -26,12 +27,17 @@ pub(crate) fn staff_of(id: RestaurantId) -> RowKey {
     RowKey::new(KeyKind::StaffOfRestaurant).bytes(&id.0)
 }
 
-/// Returns the start of the keys of displaced accounts with a role, or of those without one.
-pub(crate) fn displaced(has_role: bool) -> RowKey {
-    RowKey::new(KeyKind::DisplacedAccount).byte(has_role.into())
+/// Returns the start of the keys of the accounts that have lost a login.
+pub(crate) fn losers_of(login: Digest) -> RowKey {
+    RowKey::new(KeyKind::LostLogin).bytes(&login.0[..16])
 }
 
-/// Returns the account id at the end of a key in a list of staff or operators.
+/// Returns the start of the keys of partners who are locked out.
+pub(crate) fn locked_out() -> RowKey {
+    RowKey::new(KeyKind::LockedOutPartners).bytes(&[0; 16])
+}
+
+/// Returns the account id at the end of a key in one of the lists.
 pub(crate) fn person(row: &[u8]) -> Option<AccountId> {
     let mut parts = KeyReader(row.get(1 + 16..)?);
     Some(AccountId(parts.array()?))
@@ -55,10 +61,11 @@ impl Record for Account {
             let row = staff_of(*restaurant_id).bytes(&self.id.0);
             into.push(IndexRow::new(Column::Index, row));
         }
-        if self.is_displaced() {
-            let row = displaced(self.has_role()).bytes(&successor_of(self.id).0);
-            let value = RowKey::empty().bytes(&self.id.0);
-            into.push(IndexRow { column: Column::Index, row, value });
+        if let Some(lost) = self.lost_login.as_ref().filter(|_| self.is_set_aside()) {
+            into.push(IndexRow::new(Column::Index, losers_of(lost.login).bytes(&self.id.0)));
+        }
+        if self.is_locked_out_partner() {
+            into.push(IndexRow::new(Column::Index, locked_out().bytes(&self.id.0)));
         }
         let subject = BanSubject::Account(self.id);
         into.extend(self.ban.as_ref().map(|it| ban::lead(subject, it)));

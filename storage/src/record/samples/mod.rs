@@ -97,7 +97,7 @@ pub(crate) fn account() -> Account {
         revision: 15,
         unasked: Default::default(),
         taken_over: false,
-        is_returned: false,
+        lost_login: None,
         second_factor: None,
         second_contact: None,
         contacts_index: None,

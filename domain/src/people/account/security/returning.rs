@@ -3,7 +3,7 @@
 use super::contacts::replace_first;
 use super::{OwnContact, existing, require_fresh, save};
 use crate::account::erased_contact::pass_tab;
-use crate::account::visit::link::set_aside;
+use crate::account::visit::link::keep_for_return;
 use crate::account::{Account, OperatorRole, erasure_obstacle, successor_of};
 use crate::authority::{AffectedParty, require_operator, require_other_judge};
 use crate::entry::{Actor, Stamp};
@@ -43,7 +43,7 @@ pub(super) fn return_account(
     if account.login == contact.login {
         return Ok(Outcome::unchanged(account.revision));
     }
-    if !account.can_be_returned() {
+    if account.lost_login.is_none() {
         return Err(field::invalid("/account_id", "an account that was set aside").into());
     }
     require_fresh(city, stamp, actor)?;
@@ -59,11 +59,10 @@ pub(super) fn return_account(
         if city.tab(holder_id)?.is_some() {
             pass_tab(city, &mut changes, (holder_id, account_id), false, false)?;
         }
-        set_aside(&mut changes, Arc::new(holder));
+        keep_for_return(&mut changes, holder);
     } else {
         unbind_successor(city, &mut changes, account_id)?;
     }
-    account.is_returned = true;
     replace_first(stamp, &mut account, contact);
     // Otherwise its next code would set it aside again.
     account.verified_at = account.verified_at.or(Some(stamp.at));

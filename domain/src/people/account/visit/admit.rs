@@ -210,7 +210,7 @@ pub(super) fn admit_visitor(
         account.admitted.remove(0);
     }
     account.admitted.push(session_id);
-    account.is_returned = false;
+    account.lost_login = None;
     account.revision = stamp.index;
     // Another node may have created the account in the meantime, with another key.
     let is_readable = command.account.as_ref().is_none_or(|new| new.key == account.key);

@@ -1,11 +1,10 @@
 //! Separates the owner of a contact from a stranger who has signed up with it.
 
-use crate::Rule;
 use crate::account::erase::erase_when_due;
 use crate::account::erased_contact::pass_tab;
 use crate::account::sign_up::{check, new_account};
 use crate::account::takeover::clear_account;
-use crate::account::{Account, CodePurpose, NO_REQUEST, SignUp, is_awaited};
+use crate::account::{Account, CodePurpose, LostLogin, NO_REQUEST, SignUp, is_awaited};
 use crate::authority::require_system;
 use crate::deadline::{Deadline, Due};
 use crate::entry::{Actor, Stamp};
@@ -91,8 +90,19 @@ pub(super) fn displace(
     drop_link(changes, &mut holder);
     holder.password.clear();
     holder.request = NO_REQUEST;
-    set_aside(changes, Arc::new(holder));
+    keep_for_return(changes, holder);
     Ok(())
+}
+
+/// Sets an account aside. For a year, support in the person's home city can return it.
+pub(crate) fn keep_for_return(changes: &mut Changes, mut account: Account) {
+    if account.is_resident() {
+        let at = changes.stamp().at;
+        account.lost_login = Some(Box::new(LostLogin { login: account.login, at }));
+        let due = Due::SetAsideEnds(account.id);
+        changes.write(Write::Deadline(Deadline { due_at: at.plus_ms(SET_ASIDE_MS), due }));
+    }
+    set_aside(changes, Arc::new(account));
 }
 
 /// Id of the account that the owner of a contact gets when they take it from this one.
@@ -117,11 +127,6 @@ pub(crate) fn set_aside(changes: &mut Changes, account: Arc<Account>) {
     account.epoch += 1;
     account.revision = changes.stamp().index;
     changes.event(Event::SessionsClosed { account_id: account.id });
-    let stamp = changes.stamp();
-    if account.is_resident() && stamp.level.has(Rule::ContactOwnersBeginAnew) {
-        let due = Due::SetAsideEnds(account.id);
-        changes.write(Write::Deadline(Deadline { due_at: stamp.at.plus_ms(SET_ASIDE_MS), due }));
-    }
     changes.write(Write::Account(Arc::new(account)));
 }
 
@@ -133,7 +138,11 @@ pub(crate) fn erase_set_aside(
     deadline: Deadline,
     id: AccountId,
 ) -> Result<Outcome, Stop> {
-    let account = city.account(id)?.filter(|it| it.is_set_aside());
+    // An account that was returned and set aside again has a later deadline too.
+    let is_due = |lost: &LostLogin| deadline.due_at.ms_since(lost.at) >= SET_ASIDE_MS;
+    let account = city.account(id)?;
+    let account =
+        account.filter(|it| it.is_set_aside() && it.lost_login.as_deref().is_some_and(is_due));
     Ok(erase_when_due(city, stamp, deadline, account, SET_ASIDE_MS)?)
 }
 

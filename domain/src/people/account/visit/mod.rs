@@ -94,7 +94,7 @@ impl Account {
     }
 
     /// Returns whether the account is that of an operator, a courier or a restaurant's staff.
-    pub fn has_role(&self) -> bool {
+    pub(crate) fn has_role(&self) -> bool {
         self.operator.is_some() || self.courier.is_some() || !self.staff.is_empty()
     }
 }
